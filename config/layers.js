@@ -33,7 +33,7 @@ export const layers = {
     ["argocd"],
     ["kubeadm", "laptop"],
   ],
-  "src/world": [["traffic"], ["scenarios"], ["cluster"], ["history"], ["changes"], ["experiments", "swarm"]],
+  "src/world": [["traffic"], ["scenarios"], ["cluster"], ["history"], ["changes", "figures"], ["experiments", "swarm"]],
   "src/teaching": [
     ["why", "resilience", "practice"],
     ["lessons", "coach"],

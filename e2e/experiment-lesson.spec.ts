@@ -9,8 +9,8 @@ import { timeout } from "./support/timeout.ts"
 
 test.use({ viewport: { width: 1366, height: 700 } })
 
-const expectRun = (page: Page, place: "first" | "current"): Promise<void> =>
-  expect(page.getByTestId(`run-${place}`)).toHaveAttribute("data-status", "done", { timeout: timeout(60) })
+const expectRun = (page: Page): Promise<void> =>
+  expect(page.getByTestId("experiment")).toHaveAttribute("data-status", "done", { timeout: timeout(60) })
 
 async function openLesson(page: Page): Promise<void> {
   const folder = test.info().outputPath("sizing")
@@ -18,16 +18,19 @@ async function openLesson(page: Page): Promise<void> {
   for (const [name, text] of Object.entries(experimentLesson)) writeFileSync(join(folder, name), text)
   await page.goto("/?page=course")
   await page.getByTestId("course-folder").setInputFiles(folder)
-  await expectRun(page, "first")
+  await expectRun(page)
 }
 
 test("meeting an experiment's goals passes the step, and a reload keeps the values", async ({ page }) => {
   await openLesson(page)
   const slider = page.getByRole("slider", { name: "Replicas" })
   await slider.fill("2")
-  await expectRun(page, "current")
+  await expectRun(page)
   await expect(page.getByTestId("outcome")).toBeHidden()
   await expectAccessible(page)
+  await page.reload()
+  await expect(slider).toHaveValue("2")
+  await expect(page.getByTestId("result-curve").first().getByTestId("result-point")).toHaveCount(2)
 
   await page.getByTestId("toggle-experiment").click()
   await expect(page.getByTestId("diagram-view")).toBeVisible()
@@ -40,7 +43,7 @@ test("meeting an experiment's goals passes the step, and a reload keeps the valu
   await expect(page.getByTestId("earned")).toContainText("1 of 1")
   await expect(page.getByTestId("experiment")).toBeHidden()
   await page.getByTestId("revisit-experiment").click()
-  await expectRun(page, "current")
+  await expectRun(page)
   await expect(slider).toHaveValue("4")
 })
 
@@ -51,16 +54,16 @@ test("on a phone, the experiment is the step's surface", async ({ page }) => {
   await expectNoHorizontalOverflow(page)
 })
 
-test("the editor's example takes the stage, with room for two runs @long", async ({ page }) => {
+test("the editor's example takes the stage, and fits it @long", async ({ page }) => {
   await EngineDriver.open(page)
   await page.getByTestId("examples").click()
   await page.getByTestId("experiment-example").click()
   await page.getByTestId("play-draft").click()
-  await expectRun(page, "first")
+  await expectRun(page)
   const slider = page.getByRole("slider", { name: "periodSeconds" })
   await slider.fill("2")
-  await expectRun(page, "current")
-  for (const part of [slider, page.getByTestId("run-current")]) await expect(part).toBeInViewport({ ratio: 0.99 })
+  await expectRun(page)
+  for (const part of [slider, page.getByTestId("run-chart")]) await expect(part).toBeInViewport({ ratio: 0.99 })
   await expect(page.getByTestId("terminal")).toBeHidden()
   await page.getByTestId("close-experiment").click()
   await expect(page.getByTestId("experiment")).toBeHidden()
@@ -70,5 +73,5 @@ test("the editor's example takes the stage, with room for two runs @long", async
 test("a file with an experiment opens as a figure", async ({ page }) => {
   await page.goto("/?page=course")
   await page.getByTestId("scenario-file").setInputFiles("lessons/50-probes/period.yaml")
-  await expectRun(page, "first")
+  await expectRun(page)
 })

@@ -181,10 +181,10 @@ export class Controls {
 
   async #solve({ settings, solution }: ExperimentStep): Promise<void> {
     const figure = this.#control("experiment")
-    await figure.locator("[data-testid=run-first][data-status=done]").waitFor({ timeout: timeout(90) })
+    await figure.getByTestId("run-chart").waitFor({ timeout: timeout(90) })
     if (!solution) return this.#control("finish-experiment").click()
     for (const [index, { name, control, values, initial }] of settings.entries()) {
-      const field = figure.locator("input[type=range], fieldset").nth(index)
+      const field = figure.locator("input[type=range], [role=radiogroup]").nth(index)
       const value = solution[name] ?? initial
       if (control === "slider") await field.fill(String(value))
       else await field.getByRole("radio").nth(values.indexOf(value)).check()

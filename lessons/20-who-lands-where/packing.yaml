@@ -12,9 +12,16 @@ spec:
       cpu: {label: CPU request, value: 3000, min: 200, max: 4000, step: 200, unit: m}
     solution: {cpu: 1800}
     readouts:
-    - {label: Running, value: deployment('report').ready}
-    - {label: Pending, value: "pods().filter(p, p.node == '').size()"}
-    - {label: Reserved of 12, value: double(deployment('report').ready * cpu) / 1000.0, unit: CPUs}
+    - label: Running Pods
+      value: deployment('report').ready
+      says: {0: No Pod runs, other: "{} of 6 Pods run"}
+    - label: Reserved
+      unit: CPUs
+      value: double(deployment('report').ready * cpu) / 1000.0
+      says: "{} are reserved"
+      goal: {atLeast: 10}
+    rows:
+    - {label: CPU requests on each node, bins: cpu}
   goals:
   - {name: running, title: Run all six Pods, expect: deployment('report').ready == 6}
   - {name: full, title: Reserve at least 10 of the 12 CPUs, expect: deployment('report').ready * cpu >= 10000}

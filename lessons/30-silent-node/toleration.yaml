@@ -7,12 +7,24 @@ spec:
   manifests: [toleration-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]
   timeline:
-  - {name: crash, title: node-2 crashes, at: 5s, fault: {kind: NodeCrash, target: {names: [node-2]}}}
+  - {name: crash, title: node-2 crashes, at: 3s, fault: {kind: NodeCrash, target: {names: [node-2]}}}
   experiment:
-    duration: 140s
+    duration: 380s
     settings:
       seconds: {label: tolerationSeconds, value: 300, max: 300, step: 10}
     solution: {seconds: 40}
+    window: {from: 3s}
+    band: {label: Evict in this time, from: 78s, until: 123s}
+    readouts:
+    - label: Time from crash to eviction
+      while: "happened('crash') && pods().exists(p, p.node == 'node-2' && !p.terminating)"
+      says: "The Pod is evicted after {}"
+      goal: {atLeast: 75, atMost: 120}
+    - {label: Failed requests, value: traffic('users').failed}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: node-2, node: node-2}
+    - {label: Its Pod, pods: web, onNode: node-2}
   goals:
   - name: replaced
     title: Evict the Pod of node-2 within two minutes

@@ -15,12 +15,14 @@ spec:
   experiment:
     duration: 130s
     settings:
-      use: {label: Used as, choices: [variable, subPath, volume]}
+      use: {label: delivery, choices: [variable, subPath, volume]}
     solution: {use: volume}
-    plots:
-    - {label: ConfigMap, value: "get('ConfigMap', 'shop').data.banner"}
-    - {label: In the container, value: seen}
     readouts:
-    - {label: Out of date, while: "seen != get('ConfigMap', 'shop').data.banner"}
+    - label: Time with the old value
+      while: "seen != get('ConfigMap', 'shop').data.banner"
+      says: {unfinished: The container keeps the old value, other: "The container gets the new value after {}"}
+    rows:
+    - {label: In the ConfigMap, value: "get('ConfigMap', 'shop').data.banner", colors: {Winter sale: green}}
+    - {label: In the container, value: seen, colors: {Winter sale: green}}
   goals:
   - {name: arrives, title: The running container gets the new value, expect: seen == 'Winter sale'}

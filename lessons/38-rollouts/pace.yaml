@@ -13,8 +13,11 @@ spec:
       unavailable: {label: maxUnavailable, value: 3, max: 3}
     solution: {unavailable: 1}
     readouts:
-    - {label: Rollout, while: "!deployment('web').rolledOut"}
-    - {label: Fewest ready Pods, min: endpoints('web').ready}
+    - {label: Rollout, while: "!deployment('web').rolledOut", says: "The rollout takes {}", goal: {atMost: 22}}
+    - {label: Fewest ready Pods, min: endpoints('web').ready, says: {0: no Pod stays ready, 1: 1 Pod stays ready, other: "{} Pods stay ready"}}
+    rows:
+    - {label: Pods, pods: web}
+    - {label: Ready Pods, value: endpoints('web').ready, threshold: {label: Needed, value: 2}}
   goals:
   - {name: capacity, title: Keep at least two Pods ready, mode: Always, expect: endpoints('web').ready >= 2}
   - name: quick

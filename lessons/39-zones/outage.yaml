@@ -18,9 +18,13 @@ spec:
       rule: {label: whenUnsatisfiable, choices: [ScheduleAnyway, DoNotSchedule]}
     solution: {rule: DoNotSchedule}
     readouts:
-    - {label: Only two ready, while: zones.size() < 3}
-    plots:
-    - label: Ready Pods in zones a, b and c
-      value: "['zone-a', 'zone-b', 'zone-c'].map(zone, string(zones.filter(z, z == zone).size())).join(' + ')"
+    - label: Time for which the replacement is Pending
+      while: pods('app=web').exists(p, p.phase == 'Pending')
+      says: "The replacement waits {}"
+    - {label: Zones in use at the end, value: zones.distinct().size(), says: "{} zones end with a Pod"}
+    rows:
+    - {label: zone-a, pods: web, onNode: node-1}
+    - {label: zone-b, pods: web, onNode: node-2}
+    - {label: zone-c, pods: web, onNode: node-3}
   goals:
   - {name: even, title: End with a ready Pod in every zone, expect: zones.distinct().size() == 3}

@@ -6,18 +6,20 @@ spec:
   cluster: {profile: 4, provider: bare-metal, nodes: 1, etcdTopology: external, etcd: "{{ members }}"}
   let:
     hasLeader: etcd().leader != ''
+    running: "etcd().members - (happened('second') ? 2 : happened('first') ? 1 : 0)"
   timeline:
   - {name: first, title: One member fails, at: 5s, fault: {kind: NodeCrash, target: {names: [etcd-1]}}}
-  - {name: second, title: A second member fails, at: 15s, fault: {kind: NodeCrash, target: {names: [etcd-2]}}}
+  - {name: second, title: Another fails, at: 15s, fault: {kind: NodeCrash, target: {names: [etcd-2]}}}
   experiment:
     duration: 25s
     settings:
       members: {label: etcd members, choices: [3, 4, 5]}
     solution: {members: 5}
     readouts:
-    - {label: Quorum, value: etcd().members / 2 + 1}
-    - {label: Members left, value: etcd().members - 2}
-    plots:
-    - {label: etcd, value: "hasLeader ? 'Has a leader' : 'No leader'"}
+    - {label: Quorum, value: etcd().members / 2 + 1, says: "A leader needs {} votes"}
+    - {label: Members left, value: running, says: {1: 1 member is left, other: "{} members are left"}}
+    rows:
+    - {label: Running members, value: running, threshold: {label: Quorum, value: etcd().members / 2 + 1}}
+    - {label: etcd, value: "hasLeader ? 'Has a leader' : 'No leader'", colors: {Has a leader: green, No leader: red}}
   goals:
   - {name: available, title: Have a leader after both failures, expect: hasLeader}

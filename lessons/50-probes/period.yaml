@@ -14,6 +14,9 @@ spec:
     duration: 60s
     settings:
       period: {label: periodSeconds, value: 10, min: 1, max: 15}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: The broken Pod, pods: web, only: changed}
   manifests:
   - name: web.yaml
     text: |

@@ -7,13 +7,22 @@ spec:
   timeline:
   - {name: start, title: Both servers start, at: 1s, do: {apply: threshold-app.yaml}}
   experiment:
-    duration: 65s
+    duration: 115s
     settings:
       threshold: {label: failureThreshold, value: 3, min: 1, max: 20}
     solution: {threshold: 8}
     readouts:
-    - {label: Restarts of slow, value: pod('slow').restarts}
-    - {label: Restarts of stuck, value: pod('stuck').restarts}
+    - label: Restarts of slow
+      value: pod('slow').restarts
+      says: {0: The slow Pod starts, other: The slow Pod never starts}
+      goal: {atMost: 0}
+    - label: Time until stuck is restarted
+      while: "happened('start') && pod('stuck').restarts == 0"
+      says: "the stuck one restarts after {}"
+      goal: {atMost: 64}
+    rows:
+    - {label: slow (25 s), pods: slow}
+    - {label: stuck, pods: stuck}
   goals:
   - {name: starts, title: Let slow start at its first attempt, expect: pod('slow').ready && pod('slow').restarts == 0}
-  - {name: restarted, title: Restart stuck within about a minute, expect: pod('stuck').restarts > 0}
+  - {name: restarted, title: Restart stuck within about a minute, mode: Eventually, within: 65s, expect: pod('stuck').restarts > 0}

@@ -6,21 +6,39 @@ spec:
   cluster: {profile: 4}
   manifests: [window-app.yaml]
   timeline:
-  - {name: rush, title: Users arrive, at: 1s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
-  - {name: pause, title: They pause, at: 75s, do: {traffic: {name: users, rps: 0}}}
-  - {name: back, title: They return, at: 120s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
-  - {name: end, title: They leave, at: 180s, do: {traffic: {name: users, rps: 0}}}
+  - {name: rush, title: Load, at: 1s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
+  - {name: pause, title: Pause, at: 75s, do: {traffic: {name: users, rps: 0}}}
+  - {name: back, title: Load, at: 120s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
+  - {name: end, title: The users leave, at: 180s, do: {traffic: {name: users, rps: 0}}}
   experiment:
-    duration: 330s
+    duration: 540s
     settings:
       window: {label: stabilizationWindowSeconds, value: 300, max: 300, step: 30}
     solution: {window: 60}
     readouts:
-    - {label: Idle Pods kept for, while: "happened('end') && deployment('web').replicas > 1"}
+    - label: Short of Pods after the pause
+      while: "happened('back') && !happened('end') && deployment('web').ready < 3"
+      says: {0: No Pod is missing, other: "Pods are missing for {}"}
+      goal: {atMost: 0}
+    - label: Idle Pods kept for
+      while: "happened('end') && deployment('web').replicas > 1"
+      says: "idle ones stay for {}"
+      goal: {atMost: 150}
+    rows:
+    - label: CPU use per Pod
+      unit: "%"
+      value: get('hpa', 'web').status.currentMetrics[0].resource.current.averageUtilization
+      threshold: {label: Target, value: 50}
+    - {label: Ready Pods, value: deployment('web').ready}
   goals:
   - name: kept
     title: Keep all three Pods through the pause
     mode: Never
     since: pause
     expect: "!happened('end') && deployment('web').replicas < 3"
-  - {name: shrunk, title: End with one Pod, expect: deployment('web').replicas == 1}
+  - name: shrunk
+    title: Be back at one Pod 150 s after the users leave
+    mode: Eventually
+    since: end
+    within: 150s
+    expect: deployment('web').replicas == 1

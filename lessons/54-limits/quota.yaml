@@ -5,16 +5,23 @@ spec:
   title: What a CPU limit does to a call
   cluster: {profile: 4}
   manifests: [quota-app.yaml]
-  traffic: [{name: users, to: svc/api, rps: 1, arrivals: random}]
+  timeline:
+  - {name: call, at: 0s, do: {traffic: {name: users, to: svc/api, rps: 1}}}
   experiment:
-    duration: 30s
+    duration: 1s
     settings:
       limit: {label: CPU limit, value: 100, min: 100, max: 1000, step: 100, unit: m}
     solution: {limit: 500}
-    plots:
-    - {label: Time per call, value: "traffic('users', duration('3s')).p50.getMilliseconds()", unit: ms}
+    window: {from: 200ms, until: 600ms}
     readouts:
-    - {label: Typical call, value: traffic('users').p50.getMilliseconds(), unit: ms}
+    - {label: Quota in each period of 100 ms, unit: ms, value: limit / 10, says: "The quota is {}", goal: {atMost: 50}}
+    - label: Time for the call, with the network
+      unit: ms
+      value: traffic('users').p50.getMilliseconds()
+      says: "the call takes {}"
+      goal: {atMost: 80}
+    rows:
+    - {label: 40 ms of work, throttling: api}
   goals:
-  - {name: fast, title: Answer a typical call within 80 ms, expect: traffic('users').p50 <= duration('80ms')}
+  - {name: fast, title: Answer the call within 80 ms, expect: traffic('users').p50 <= duration('80ms')}
   - {name: small, title: Allow at most half a CPU, expect: limit <= 500}

@@ -14,8 +14,11 @@ spec:
       policy: {label: concurrencyPolicy, choices: [Allow, Replace, Forbid]}
     solution: {policy: Forbid}
     readouts:
-    - {label: Overlap, while: running > 1}
-    - {label: Reports finished, value: finished}
+    - {label: Reports finished, value: finished, says: {0: No report finishes, 1: 1 report finishes, other: "{} reports finish"}}
+    - {label: Overlap, while: running > 1, says: {0: none overlap, other: "they overlap for {}"}, goal: {atMost: 0}}
+    rows:
+    - {label: "Reports of 70 s, due every minute", pods: report}
+    - {label: Two at once, while: running > 1}
   goals:
   - {name: alone, title: Never run two reports at once, mode: Never, expect: running > 1}
   - {name: delivered, title: Finish two reports, expect: finished >= 2}

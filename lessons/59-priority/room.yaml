@@ -10,10 +10,24 @@ spec:
   experiment:
     duration: 15s
     settings:
-      priority: {label: Priority of web, max: 3000, step: 500}
+      priority: {label: web's priority, max: 3000, step: 500}
     solution: {priority: 1000}
     readouts:
-    - {label: Ready web Pods, value: readyPods('app=web').size()}
+    - label: Running web Pods
+      value: readyPods('app=web').size()
+      says: {0: No web Pod runs, 1: 1 web Pod runs, other: "{} web Pods run"}
+      goal: {atLeast: 1}
+    - label: Preempted Pods
+      value: "['report', 'database'].filter(name, !exists('Pod', name)).size()"
+      says: {0: nothing is preempted, 1: report is preempted, 2: both others are preempted}
+      goal: {atMost: 1}
+    rows:
+    - label: Priority
+      lines:
+      - {label: web, value: "pods('app=web')[0].object.spec.priority"}
+      - {label: database (2000), value: pod('database').object.spec.priority}
+      - {label: report (0), value: pod('report').object.spec.priority}
+    - {label: The node at the end, bins: cpu}
   goals:
   - {name: serving, title: Run a web Pod, expect: readyPods('app=web').size() > 0}
   - {name: stored, title: Keep its database running, expect: "pods().exists(p, p.name == 'database' && p.ready)"}

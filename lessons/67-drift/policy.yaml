@@ -49,12 +49,15 @@ spec:
   experiment:
     duration: 250s
     settings:
-      heal: {label: selfHeal, choices: [false, true]}
+      heal: {label: selfHeal, choices: [false, true], labels: {false: "false", true: "true"}}
     solution: {heal: true}
     readouts:
-    - {label: Drift, while: hasDrift}
-    plots:
-    - {label: The Application, value: "get('Application', 'shop', 'argocd').status.sync.status"}
+    - {label: Drift, while: hasDrift, says: "Your change lasts {}", goal: {atMost: 10}}
+    rows:
+    - {label: Replicas in the cluster, value: deployment('search').replicas, threshold: {label: In Git, value: 2}}
+    - label: The Application
+      value: "get('Application', 'shop', 'argocd').status.sync.status"
+      colors: {Synced: green, OutOfSync: amber}
   goals:
   - name: repaired
     title: Match Git again within ten seconds

@@ -11,23 +11,30 @@ spec:
     isFiring: "'firing' in states"
   timeline:
   - name: brief
-    title: A brief failure
+    title: Brief failure
     at: 10s
     fault: {kind: ReadinessFail, target: {selector: app=web}, duration: 65s}
   - name: outage
-    title: A lasting failure
+    title: Lasting failure
     at: 160s
     fault: {kind: ReadinessFail, target: {selector: app=web}}
   experiment:
-    duration: 6m
+    duration: 8m
     settings:
-      minutes: {label: for, max: 4, unit: min}
+      minutes: {label: “for”, max: 4, unit: min}
     solution: {minutes: 2}
     readouts:
-    - {label: False alarm, while: "isFiring && !happened('outage')"}
-    - {label: Lasting failure unreported, while: "!isFiring && happened('outage')"}
-    plots:
-    - {label: The alert PodNotReady, value: "states.size() > 0 ? states[0] : 'inactive'"}
+    - label: False alarm
+      while: "isFiring && !happened('outage')"
+      says: {0: There is no false alarm, other: "A false alarm lasts {}"}
+      goal: {atMost: 0}
+    - label: Time until the real alarm
+      while: "!isFiring && happened('outage')"
+      says: "the real one comes after {}"
+      goal: {atMost: 180}
+    rows:
+    - {label: The Pod, value: "readyPods('app=web').size() > 0 ? 'Ready' : 'Failing'", colors: {Ready: green, Failing: grey}}
+    - {label: The alert, value: "states.size() > 0 ? states[0] : ''", colors: {pending: amber, firing: red}}
   goals:
   - {name: quiet, title: Do not fire for the brief failure, mode: Never, expect: "isFiring && !happened('outage')"}
   - {name: prompt, title: Fire within three minutes of the lasting one, mode: Eventually, since: outage, within: 3m, expect: isFiring}

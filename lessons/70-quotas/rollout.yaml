@@ -8,15 +8,24 @@ spec:
   let:
     ready: readyPods('app=web').size()
   timeline:
-  - {name: resize, title: The request becomes 200m, at: 3s, do: {kubectl: set resources deployment web --requests=cpu=200m}}
+  - {name: resize, title: Requests go from 300m to 200m, at: 3s, do: {kubectl: set resources deployment web --requests=cpu=200m}}
   experiment:
     duration: 30s
     settings:
       unavailable: {label: maxUnavailable, min: 1, max: 4}
     solution: {unavailable: 2}
+    window: {until: 14s}
     readouts:
-    - {label: Rollout, while: "happened('resize') && !deployment('web').rolledOut"}
-    - {label: Fewest ready Pods, min: ready}
+    - label: Rollout
+      while: "happened('resize') && !deployment('web').rolledOut"
+      says: {unfinished: The rollout is stuck, other: "The rollout takes {}"}
+    - {label: Fewest ready Pods, min: ready, says: {0: no Pod stays ready, 1: 1 Pod stays ready, other: "{} Pods stay ready"}}
+    rows:
+    - {label: Pods (4 wanted), pods: web}
+    - label: CPU requested
+      unit: m
+      value: amount(objects('ResourceQuota')[0].status.used['requests.cpu']) * 1000.0
+      threshold: {label: Quota, value: "amount(objects('ResourceQuota')[0].spec.hard['requests.cpu']) * 1000.0"}
   goals:
   - {name: finished, title: Finish the rollout, expect: deployment('web').rolledOut}
   - {name: serving, title: Keep two Pods ready throughout, mode: Always, expect: ready >= 2}

@@ -16,8 +16,13 @@ spec:
       available: {label: minAvailable, max: 3}
     solution: {available: 2}
     readouts:
-    - {label: Drain, while: "happened('drain') && !isEmpty"}
-    - {label: Fewest ready Pods, min: readyPods('app=web').size()}
+    - label: Drain
+      while: "happened('drain') && !isEmpty"
+      says: {unfinished: the drain is stuck, other: "the drain takes {}"}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: Pods on node-1, pods: web, onNode: node-1}
+    - {label: Ready Pods, value: readyPods('app=web').size(), threshold: {label: minAvailable, value: available}}
   goals:
   - {name: lossless, title: Lose no request, expect: traffic('users').failed == 0}
   - {name: drained, title: Finish the drain, expect: isEmpty}

@@ -12,3 +12,8 @@ spec:
     duration: 25s
     settings:
       probe: {label: Readiness probe, choices: [false, true]}
+    readouts:
+    - {label: Rollout, while: "!deployment('web').rolledOut", says: "the rollout takes {}"}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: Pods, pods: web}

@@ -16,8 +16,10 @@ spec:
       sleep: {label: preStop sleep, max: 8, unit: s}
     solution: {surge: 3, unavailable: 0, sleep: 3}
     readouts:
-    - {label: Rollout, while: "!deployment('web').rolledOut"}
-    - {label: Most Pods, max: pods('app=web').size()}
+    - {label: Rollout, while: "!deployment('web').rolledOut", says: "the rollout takes {}", goal: {atMost: 15}}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: Pods, pods: web}
   goals:
   - {name: lossless, title: Lose no request, expect: traffic('users').failed == 0}
   - name: quick

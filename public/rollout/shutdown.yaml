@@ -12,3 +12,6 @@ spec:
     duration: 35s
     settings:
       sleep: {label: preStop sleep, max: 8, unit: s}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: Pods, pods: web}

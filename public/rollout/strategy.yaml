@@ -12,3 +12,8 @@ spec:
     duration: 25s
     settings:
       strategy: {choices: [Recreate, RollingUpdate]}
+    readouts:
+    - {label: Rollout, while: "!deployment('web').rolledOut", says: "the rollout takes {}"}
+    rows:
+    - {label: Requests, requests: users}
+    - {label: Pods, pods: web}

@@ -46,7 +46,7 @@ test.each([
   [0.1, "s", "0.1 s"],
   [0.05, "", "0.05"],
   [66.6666, "%", "66.67%"],
-  [12_345, "Mi", "12345 Mi"],
+  [12_345, "Mi", "12345Mi"],
 ])("the value %j with the unit %j is written as %s", (value, unit, text) => expect(measureText(value, unit)).toBe(text))
 
 test("a run's results are its requests, if it has any, its readouts and its goals", () => {

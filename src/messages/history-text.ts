@@ -31,7 +31,8 @@ export function measureText(value: SettingValue | null, unit: string): string {
   if (unit === "s" && typeof value === "number" && value > 0 && value < 0.1)
     return `${Number((value * 1_000).toPrecision(2))} ms`
   const text = typeof value === "number" && !Number.isInteger(value) ? Number(value.toPrecision(4)) : value
-  return unit === "" || unit === "%" ? `${text}${unit}` : `${text} ${unit}`
+  // Kubernetes writes a quantity without a space, as in 500m.
+  return /^(|%|m|[KMG]i)$/.test(unit) ? `${text}${unit}` : `${text} ${unit}`
 }
 
 /** Adds to a percentile of latency how many requests it leaves out. */

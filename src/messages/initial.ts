@@ -35,7 +35,7 @@ import { topology } from "./topology.ts"
 import { traffic } from "./traffic.ts"
 import { whyMessages } from "./why.ts"
 import { knowledge } from "./knowledge.ts"
-import { experimentMessages, historyMessages } from "./history.ts"
+import { experimentMessages, historyMessages, runChartMessages } from "./history.ts"
 import { whatIfMessages } from "./what-if.ts"
 
 /** The messages that the page starts with. */
@@ -79,6 +79,7 @@ export const initialMessages = {
   history: historyMessages,
   whatIf: whatIfMessages,
   experiment: experimentMessages,
+  runChart: runChartMessages,
   incident,
   practice,
   kinds,

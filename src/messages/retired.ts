@@ -7,6 +7,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "course>browse",
   "course>nothingOpen",
   "course>student>otherSeed",
+  "experiment>previous",
   "lesson>back",
   "lesson>elsewhere",
   "lesson>outcome>predicted",

@@ -2,8 +2,11 @@ import { writeFileSync } from "node:fs"
 import { basename } from "node:path"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { describeHistory, runResultsText, secondsText } from "../../messages/history-text.ts"
-import { checkExperiment, runForAuthor, valuesText } from "../../world/experiments/check-experiment.ts"
-import type { Experiment, ExperimentRun, ExperimentSource } from "../../world/experiments/contract.ts"
+import { runForAuthor, type AuthorRun } from "../../world/experiments/author-run.ts"
+import { checkExperiment } from "../../world/experiments/check-experiment.ts"
+import { gridSize, valuesText } from "../../world/experiments/grid.ts"
+import { previewOf, storedRun, storedRunsMax, valuesToStore } from "../../world/experiments/store-runs.ts"
+import type { Experiment, ExperimentSource, FigureRun } from "../../world/experiments/contract.ts"
 import { writePreview } from "../../world/experiments/preview.ts"
 import { loadExperimentSource, readExperiment, type ExperimentSetup } from "../../world/experiments/read-experiment.ts"
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
@@ -20,12 +23,12 @@ const usage = `Usage: orrery experiment run FILE [--set NAME=VALUE]... [--json]
 /** `orrery experiment`. */
 export const experimentCommand: Command = {
   name: "experiment",
-  summary: "Run or check an experiment, or store its first run",
+  summary: "Run or check an experiment, or store its runs",
   help: `${usage}
 
 run prints the history and the results of one run.
 check tries the ends of each range and every choice, and verifies the goals.
-preview stores the first run, which an embed shows until the simulator has loaded.
+preview stores the run of every value, so that a figure needs no simulator.
 
   --set NAME=VALUE  Change a setting; can be repeated
   --json            Print the run as JSON
@@ -55,7 +58,7 @@ Exits with 1 if a run or the check finds an error, and with 2 if the file is inv
     const setup = read(source, {})
     openCatalogue()
     if (verb === "check") return check(source, integerFlag("seeds", values.seeds, 1, 100))
-    if (verb === "preview") return preview(setup, values.out)
+    if (verb === "preview") return preview(source, setup.experiment, values.out)
     return print(runForAuthor(read(source, parseSettings(values.set, setup.experiment))), values.json)
   },
 }
@@ -75,9 +78,9 @@ const parseSettings = (pairs: readonly string[], { settings }: Experiment): Sett
     }),
   )
 
-function print(run: ExperimentRun, isJson: boolean): number {
+function print({ figure: _figure, notSimulated, ...run }: AuthorRun, isJson: boolean): number {
   const { history, unmeasured = [] } = run
-  for (const warning of unmeasured) console.error(`warning: ${warning}`)
+  for (const warning of [...notSimulated, ...unmeasured]) console.error(`warning: ${warning}`)
   if (isJson) console.log(JSON.stringify(run, null, 2))
   else if (history) {
     for (const { at, text } of describeHistory(history))
@@ -102,12 +105,21 @@ function check(source: ExperimentSource, seeds: number): number {
   return report(errors)
 }
 
-function preview(setup: ExperimentSetup, out: string | undefined): number {
+function preview(source: ExperimentSource, experiment: Experiment, out: string | undefined): number {
   if (!out?.endsWith(".json")) throw new CliError("--out must name a .json file")
-  const run = runForAuthor(setup)
-  if (run.problems.length > 0) return report(run.problems)
-  writeFileSync(out, writePreview({ experiment: setup.experiment, run }))
+  const runs: FigureRun[] = []
+  for (const values of valuesToStore(experiment.settings)) {
+    const run = storedRun(source, values)
+    if (run.problems.length > 0) return report(run.problems.map((problem) => `with ${valuesText(values)}: ${problem}`))
+    runs.push(run)
+  }
+  writeFileSync(out, writePreview(previewOf(source, experiment, runs)))
   console.log(`Wrote ${out}`)
+  const size = gridSize(experiment.settings)
+  if (size > storedRunsMax)
+    console.error(
+      `warning: the settings have ${size} combinations, which is more than ${storedRunsMax}. ${runs.length} are stored, and readers load the simulator for the others`,
+    )
   return 0
 }
 

@@ -35,6 +35,8 @@ import { incidentNotes, incidentReport, type IncidentReport } from "../../world/
 import { clockStartOf } from "../../world/scenarios/view.ts"
 import type { ClusterHistory } from "../../world/history/contract.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
+import { loadExperimentSource } from "../../world/experiments/read-experiment.ts"
+import { warmUpOf } from "../../world/experiments/warm-up.ts"
 import { siblingFiles } from "./sibling-files.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
@@ -240,7 +242,8 @@ async function runScenario(
   { file, solution, seeds, from, json, record }: Options,
   { scenario, script, fileWarnings }: Opened,
 ): Promise<number> {
-  const runner = new BatchRunner(scenario.topology)
+  const warmUp = script.experiment && warmUpOf(loadExperimentSource(basename(file), siblingFiles(file)))
+  const runner = new BatchRunner(scenario.topology, warmUp)
   const first = from ?? scenario.seed
   const verdicts: Verdict[] = []
   let commonWarnings: readonly Problem[] | undefined

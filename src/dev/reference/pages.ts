@@ -82,11 +82,11 @@ export const referencePages: Readonly<Record<string, Parts>> = {
   images: { image: fieldTable(schemaAt(spec, "cluster", "images")), images: imageTable() },
   "experiment-reference": {
     experiment: fieldTable(schemaAt(spec, "experiment"), {
-      links: { settings: "#settings", readouts: "#readouts", plots: "#plots" },
+      links: { settings: "#settings", readouts: "#readouts", rows: "#rows", plots: "#rows" },
     }),
     setting: fieldTable(settingShape.schema),
     readout: fieldTable(schemaAt(spec, "experiment", "readouts")),
-    plot: fieldTable(schemaAt(spec, "experiment", "plots")),
+    row: fieldTable(schemaAt(spec, "experiment", "rows")),
   },
   "lesson-reference": {
     lesson: fieldTable(lesson, { links: { ...links, goals: "#goals", panels: "#panels", review: "task-bank.md" } }),

@@ -10,7 +10,7 @@ export interface StagedExperiment {
   readonly source: ExperimentSource
   /** The figure keeps its runs for as long as this and the source stay the same. */
   readonly attempt?: number
-  /** What the settings start with, if not their initial values. */
+  /** The values with which the learner has solved it. */
   readonly values?: SettingValues | undefined
   /** The panes that stay open beside it. */
   readonly keptPanes?: readonly PaneName[]

@@ -6,8 +6,8 @@ import { withFiles } from "../../world/scenarios/script/files.ts"
 import { rulesHash } from "./rules.ts"
 
 /** The fields of `experiment`, and of each setting, that cannot decide whether a value meets the goals. */
-const shownOfExperiment = ["solution", "readouts", "plots"]
-const shownOfSetting = ["label", "unit", "value"]
+const shownOfExperiment = ["solution", "readouts", "plots", "rows", "window", "band"]
+const shownOfSetting = ["label", "labels", "unit", "value"]
 
 const without = (value: Json | undefined, fields: readonly string[] = []): JsonObject =>
   Object.fromEntries(Object.entries(isObject(value) ? value : {}).filter(([field]) => !fields.includes(field)))

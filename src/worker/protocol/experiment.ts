@@ -1,5 +1,5 @@
 import type { Topology } from "../../world/cluster/topology.ts"
-import type { Experiment, ExperimentRun, ExperimentSource } from "../../world/experiments/contract.ts"
+import type { Experiment, ExperimentSource, FigureRun } from "../../world/experiments/contract.ts"
 import type { InvalidExperiment } from "../../world/experiments/read-experiment.ts"
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
 import type { SnapshotBytes } from "./snapshot.ts"
@@ -7,24 +7,32 @@ import type { SnapshotBytes } from "./snapshot.ts"
 export type { Topology } from "../../world/cluster/topology.ts"
 export {
   failedRun,
+  isWithinGoal,
   meetsGoals,
   type Experiment,
-  type ExperimentRun,
   type ExperimentSource,
+  type FigureRun,
+  type Result,
+  type ResultPlan,
+  type RowSize,
 } from "../../world/experiments/contract.ts"
-export { readPreview, type ExperimentPreview } from "../../world/experiments/preview.ts"
+export { figureRunOf, figureSeeds, withOtherSeed } from "../../world/experiments/figure-run.ts"
+export { curveValues, endValues, initialValues, runKey, spacedValues } from "../../world/experiments/grid.ts"
+export { readPreview, textFingerprint, type ExperimentPreview } from "../../world/experiments/preview.ts"
 export type { Setting, SettingValue, SettingValues } from "../../world/scenarios/script/experiment.ts"
-export type { SettingLine } from "../../world/scenarios/script/with-settings.ts"
 
 /** Experiments run beside the open cluster, and need none. */
 export type ExperimentRequest =
   | { readonly type: "experiment/read"; readonly id: string; readonly source: ExperimentSource }
-  /** Answered several times, until the run is no longer "running". `snapshot` saves the cluster's first minute. */
+  /** `snapshot` saves the cluster's first minute. */
   | {
       readonly type: "experiment/run"
       readonly id: string
       readonly source: ExperimentSource
       readonly values: SettingValues
+      /** Added to the experiment's own seed. */
+      readonly seedOffset?: number
+      readonly wantsLink?: boolean
       readonly snapshot?: SnapshotBytes | undefined
     }
   | { readonly type: "experiment/cancel"; readonly id: string }
@@ -37,5 +45,5 @@ export type ExperimentResponse =
       readonly topology: Topology
     }
   /** `link` is the fragment that opens the finished run in the sandbox. */
-  | { readonly type: "experiment/run"; readonly id: string; readonly run: ExperimentRun; readonly link?: string }
+  | { readonly type: "experiment/run"; readonly id: string; readonly run: FigureRun; readonly link?: string }
   | ({ readonly type: "experiment/refused"; readonly id: string } & InvalidExperiment)

@@ -5,6 +5,7 @@ import { bootInSlices } from "../../world/cluster/boot-cache.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import { ExperimentRunner } from "../../world/experiments/experiment-runner.ts"
 import { readExperiment } from "../../world/experiments/read-experiment.ts"
+import { findWarmUp } from "../../world/experiments/warm-up.ts"
 import { encodeLink } from "../history/link.ts"
 import { decodeSnapshot, isOnTheWay } from "../history/world-snapshot.ts"
 import type { ExperimentRequest } from "../protocol/experiment.ts"
@@ -13,7 +14,6 @@ import type { WorkerEnvironment } from "./environment.ts"
 
 /** The wall time for which a run keeps the worker before other requests get their turn. */
 const sliceMillis = 10
-const reportMillis = 80
 const bootsMax = 8
 
 /** Booted clusters by topology. The figures of a page share them. */
@@ -35,23 +35,26 @@ export async function answerExperimentRequest(
   if (request.type === "experiment/read")
     return env.respond({ type: request.type, id, experiment: setup.experiment, topology })
 
-  const runner = new ExperimentRunner(setup, await bootOnce(topology, request.snapshot, turn))
-  let reportAt = 0
-  let isDrawn = false
-  while (!runner.isOver) {
-    if (env.wallMillis() >= reportAt || runner.hasStarted !== isDrawn) {
-      isDrawn = runner.hasStarted
-      env.respond({ type: "experiment/run", id, run: runner.result })
-      reportAt = env.wallMillis() + reportMillis
-    }
+  let sliceEnd = 0
+  const nextSlice = async (): Promise<boolean> => {
     await turn()
-    if (!isRequested()) return
-    const sliceEnd = env.wallMillis() + sliceMillis
-    do runner.advance()
-    while (!runner.isOver && env.wallMillis() < sliceEnd)
+    sliceEnd = env.wallMillis() + sliceMillis
+    return isRequested()
   }
-  const link = await encodeLink({ saved: runner.saved, view: {} })
-  env.respond({ type: "experiment/run", id, run: runner.result, ...(link.ok && { link: link.value }) })
+  const search = findWarmUp(setup.source)
+  let step = search.next()
+  while (!step.done) {
+    if (env.wallMillis() >= sliceEnd && !(await nextSlice())) return
+    step = search.next(step.value && (await bootOnce(step.value, request.snapshot, turn)))
+  }
+  const options = { warmUp: step.value, seed: setup.scenario.seed + (request.seedOffset ?? 0) }
+  const runner = new ExperimentRunner(setup, await bootOnce(topology, request.snapshot, turn), options)
+  while (!runner.isOver) {
+    if (env.wallMillis() >= sliceEnd && !(await nextSlice())) return
+    runner.advance()
+  }
+  const link = request.wantsLink ? await encodeLink({ saved: runner.saved, view: {} }) : undefined
+  env.respond({ type: "experiment/run", id, run: runner.figure, ...(link?.ok && { link: link.value }) })
 }
 
 function bootOnce(

@@ -36,22 +36,17 @@ test("reading gives the experiment and its topology, or the files that it lacks"
 test.each([
   [2, false],
   [3, true],
-])(
-  "a run with %d replicas reports its progress, and ends with a link and its goal met: %s",
-  async (replicas, isMet) => {
-    const { experiments, responses } = open()
-    // A damaged snapshot is ignored.
-    await experiments.handle({ ...run, values: { replicas }, snapshot: new Uint8Array(4) })
-    expect(responses.pop()).toMatchObject({
-      id: "a",
-      link: expect.any(String),
-      run: { status: "done", values: { replicas }, problems: [], goals: [{ title: "Run three Pods", isMet }] },
-    })
-    expect(responses[0]).not.toHaveProperty("run.history")
-    expect(responses.at(-1)).toHaveProperty("run.history")
-    expect(responses.at(-1)).toMatchObject({ run: { status: "running", goals: [{ isMet: false }] } })
-  },
-)
+])("a run with %d replicas ends with a link and its goal met: %s", async (replicas, isMet) => {
+  const { experiments, responses } = open()
+  // A damaged snapshot is ignored.
+  await experiments.handle({ ...run, values: { replicas }, wantsLink: true, snapshot: new Uint8Array(4) })
+  expect(responses.pop()).toMatchObject({
+    id: "a",
+    link: expect.any(String),
+    run: { status: "done", values: { replicas }, problems: [], goals: [{ title: "Run three Pods", isMet }] },
+  })
+  expect(responses).toEqual([])
+})
 
 test("a request that is cancelled at once gets no response, and others go on", async () => {
   const { experiments, responses } = open()
@@ -60,10 +55,13 @@ test("a request that is cancelled at once gets no response, and others go on", a
   expect(responses).toMatchObject([{ id: "b" }])
 })
 
-test("a run that is cancelled later sends nothing more", async () => {
-  const { experiments, responses } = open(() => experiments.cancelAll())
-  await experiments.handle(run)
-  expect(responses).toMatchObject([{ run: { status: "running" } }])
+test("a run that is cancelled later sends nothing", async () => {
+  const { experiments, responses } = open()
+  const running = experiments.handle(run)
+  for (let turn = 0; turn < 20; turn++) await Promise.resolve()
+  experiments.cancelAll()
+  await running
+  expect(responses).toEqual([])
 })
 
 test("an exception becomes a refusal", async () => {

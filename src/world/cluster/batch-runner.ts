@@ -1,6 +1,6 @@
 import { parseDuration } from "../../core/base/duration.ts"
 import type { Problem } from "../../core/base/shape/shape.ts"
-import { minutes, seconds, type Micros } from "../../core/base/time.ts"
+import { micros, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { bootForCheck, type HeadlessCluster } from "./headless-cluster.ts"
@@ -63,9 +63,12 @@ export function auditedRun(cluster: HeadlessCluster): ScenarioRunView | undefine
  */
 export class BatchRunner {
   readonly #booted: HeadlessCluster
+  readonly #warmUp: Micros | undefined
 
-  constructor(topology: Topology) {
+  /** With an experiment's warm-up, its runs are the same as those of its figure. */
+  constructor(topology: Topology, warmUp?: Micros) {
     this.#booted = bootForCheck(topology)
+    this.#warmUp = warmUp
   }
 
   /**
@@ -74,7 +77,10 @@ export class BatchRunner {
    */
   run(script: WrittenScript, seed: number, observe?: (cluster: HeadlessCluster) => void): RunResult {
     const cluster = this.#booted.fork()
-    cluster.sendToRunner({ type: "play/start", script, seed })
+    const warmUp = this.#warmUp
+    // A warm-up begins on the next whole second, and an input takes effect after a microsecond.
+    if (warmUp !== undefined) cluster.run(micros(seconds(1) - (cluster.now % seconds(1)) - 1))
+    cluster.sendToRunner({ type: "play/start", script, seed, ...(warmUp !== undefined && { warmUp }) })
     const hasEnded = (): boolean => {
       observe?.(cluster)
       return cluster.hasEnded

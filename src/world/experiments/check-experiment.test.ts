@@ -1,14 +1,16 @@
 import { describe, expect, test } from "vitest"
 import { historyWith, laneWith, span } from "../../dev/testing/stored-history.ts"
 import type { Lane } from "../history/contract.ts"
-import { checkExperiment, valuesText } from "./check-experiment.ts"
-import { failedRun, meetsGoals, type ExperimentRun } from "./contract.ts"
+import { failedAuthorRun, type AuthorRun } from "./author-run.ts"
+import { valuesText } from "./grid.ts"
+import { checkExperiment } from "./check-experiment.ts"
+import { meetsGoals } from "./contract.ts"
 
-const done: ExperimentRun = { ...failedRun({}, []), status: "done" }
+const done: AuthorRun = { ...failedAuthorRun({}, []), status: "done" }
 const goals = (...met: boolean[]) => ({ goals: met.map((isMet) => ({ title: "Goal", isMet })) })
 
 /** Checks a slider `n` from 1 to 3. `resultOf` replaces the simulation, and gets the seed as 0, 1 or 2. */
-function check(resultOf: (n: number, seed: number) => Partial<ExperimentRun>, experiment = {}, more = {}) {
+function check(resultOf: (n: number, seed: number) => Partial<AuthorRun>, experiment = {}, more = {}) {
   const spec = {
     cluster: { profile: 5 },
     goals: [{ name: "goal", expect: "n > 1" }],
@@ -22,6 +24,7 @@ function check(resultOf: (n: number, seed: number) => Partial<ExperimentRun>, ex
       seeds: 3,
       simulate: ({ chosen, scenario }, seed) => ({
         ...done,
+        values: chosen.values,
         ...resultOf(Number(chosen.values["n"]), seed - scenario.seed),
       }),
     },
@@ -41,13 +44,13 @@ test("the check changes one setting at a time, to each choice and each end of a 
   ])
 })
 
-test("each value runs once with each seed, unless its first run fails", () => {
+test("each end runs with each seed unless it fails, and the values between them run once", () => {
   const runs: string[] = []
   check((n, seed) => {
     runs.push(`n=${n} seed ${seed}`)
     return { status: n === 3 ? "failed" : "done" }
   })
-  expect(runs).toEqual(["n=1 seed 0", "n=1 seed 1", "n=1 seed 2", "n=3 seed 0"])
+  expect(runs).toEqual(["n=1 seed 0", "n=1 seed 1", "n=1 seed 2", "n=3 seed 0", "n=2 seed 0"])
 })
 
 describe("the luck check", () => {
@@ -113,6 +116,46 @@ describe("the check warns", () => {
   test("of a setting that is not used, even if its name is part of a word", () => {
     const { warnings } = check(() => ({}), { settings: { n: { max: 1 }, go: { max: 1 } } })
     expect(warnings).toEqual([expect.stringContaining("no placeholder uses the setting go")])
+  })
+
+  test("once of a feature that is not simulated, even if only some runs use it", () => {
+    expect(check((n) => ({ notSimulated: n > 1 ? ["KEDA is not simulated"] : [] })).warnings).toEqual([
+      "KEDA is not simulated",
+    ])
+  })
+
+  test("of a single value with which a run starts without ready Pods", () => {
+    const lanesOf = (n: number) => [laneWith("a", { spans: [span(0, 100, n === 2 ? "Pending" : "Ready")] })]
+    expect(check((n) => ({ history: historyWith({ lanes: lanesOf(n) }) })).warnings).toEqual([
+      expect.stringContaining("with n=2, a Pod is not ready"),
+    ])
+  })
+
+  const drawn = (n: number, value: number, more = {}): Partial<AuthorRun> => ({
+    figure: { ...done.figure, status: "done", values: { n }, results: [{ value }], ...more },
+  })
+
+  test.each([
+    [[1, 2, 3, 3, 3], ["n=3 to 5"]],
+    [[100, 101, 100, 50, 10], ["n=1 to 3"]],
+    [[1, 1, 2, 2, 3], []],
+  ])("of a slider whose results %j stand still from %j", (results, stretches) => {
+    const { warnings } = check((n) => drawn(n, results[n - 1] ?? 0), { settings: { n: { min: 1, max: 5 } } })
+    expect(warnings).toEqual(stretches.map((each) => expect.stringContaining(`nothing visible changes from ${each}`)))
+  })
+
+  test("of a row that is empty in all runs", () => {
+    const rows = [{ type: "lanes", key: "experiment.rows[0]", label: "Pods", of: "pods", lanes: [] }]
+    expect(check((n) => drawn(n, n, { rows })).warnings).toEqual([
+      expect.stringContaining("rows[0] has nothing to draw"),
+    ])
+  })
+
+  test("of a band that excludes a run which meets the goals", () => {
+    const readouts = [{ label: "Size", value: "n", goal: { atMost: 2 } }]
+    expect(check((n) => drawn(n, n, goals(n > 1)), { readouts }).warnings).toEqual([
+      expect.stringMatching(/n=3.*"Size" lies outside/),
+    ])
   })
 
   test("of a step at the end of the run", () => {

@@ -1,10 +1,11 @@
 // The author's check: does the experiment work at the ends of its ranges, and does its conclusion survive other seeds?
 import { groupBy } from "../../core/base/group.ts"
-import { EndlessCommand, orEndless, WorkLimit } from "../cluster/work-limit.ts"
 import { profileOf } from "../cluster/profiles.ts"
 import type { SettingValues } from "../scenarios/script/experiment.ts"
-import { failedRun, meetsGoals, type ExperimentRun, type ExperimentSource } from "./contract.ts"
-import { runExperiment } from "./experiment-runner.ts"
+import { meetsGoals, type ExperimentRun, type ExperimentSource } from "./contract.ts"
+import { failedAuthorRun, runForAuthor, type AuthorRun } from "./author-run.ts"
+import { figureWarnings } from "./check-figure.ts"
+import { endValues, valuesText } from "./grid.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 import { failedRequestCount } from "../history/contract.ts"
 import { parseDuration } from "../../core/base/duration.ts"
@@ -12,7 +13,7 @@ import { parseDuration } from "../../core/base/duration.ts"
 export interface CheckedValues {
   readonly values: SettingValues
   /** One for each seed, starting with the scenario's own. */
-  readonly runs: readonly ExperimentRun[]
+  readonly runs: readonly AuthorRun[]
 }
 
 export interface ExperimentReport {
@@ -25,13 +26,8 @@ export interface ExperimentCheckOptions {
   readonly seeds: number
   readonly onChecked?: ((checked: CheckedValues) => void) | undefined
   /** Tests of the check pass stored results instead of running a cluster. */
-  readonly simulate?: (setup: ExperimentSetup, seed: number) => ExperimentRun
+  readonly simulate?: (setup: ExperimentSetup, seed: number) => AuthorRun
 }
-
-export const valuesText = (values: SettingValues): string =>
-  Object.entries(values)
-    .map(([name, value]) => `${name}=${value}`)
-    .join(" ") || "no settings"
 
 export function checkExperiment(source: ExperimentSource, options: ExperimentCheckOptions): ExperimentReport {
   const setup = readExperiment(source)
@@ -47,15 +43,17 @@ export function checkExperiment(source: ExperimentSource, options: ExperimentChe
     return result
   }
   const first = check({})
-  const warnings = setup.experiment.settings.flatMap(({ name, control, values }) => {
-    const ends = values.filter((_, i) => control === "choices" || i === 0 || i === values.length - 1)
-    return ends.flatMap((value) => luckIn(first, check({ [name]: value })))
-  })
+  const luck = endValues(setup.experiment.settings).flatMap((values) => luckIn(first, check(values)))
   const { solution } = setup.plan
   const solved = solution ? check(solution) : [...checked.values()].find(({ runs }) => runs.every(meetsGoals))
-  const problems = [...checked.values()].flatMap(({ values, runs }) =>
-    runs.flatMap((run) => run.problems.map((problem) => ({ problem, values }))),
-  )
+  // The values between the ends are tried with the seed that a reader sees.
+  const runs = [...checked.values()].flatMap((each) => each.runs)
+  const ofFigure = figureWarnings(setup.experiment, (values) => {
+    const run = checked.get(valuesText(values))?.runs[0] ?? runSeeds(source, values, { ...options, seeds: 1 })[0]
+    runs.push(run)
+    return run.figure
+  })
+  const problems = runs.flatMap((run) => run.problems.map((problem) => ({ problem, values: run.values })))
   const errors = [...groupBy(problems, ({ problem }) => problem)].map(
     ([problem, [own]]) => `with ${valuesText(own?.values ?? {})}: ${problem}`,
   )
@@ -67,25 +65,22 @@ export function checkExperiment(source: ExperimentSource, options: ExperimentChe
       ...unusedSettings(setup),
       ...lateSteps(setup),
       ...evenArrivals(setup),
-      ...mistakesInAll([...checked.values()].flatMap(({ runs }) => runs)),
-      ...warnings,
+      ...new Set(runs.flatMap(({ notSimulated }) => notSimulated)),
+      ...neverMeasured(runs),
+      ...unreadyStart(runs),
+      ...luck,
+      ...ofFigure,
     ],
   }
-}
-
-/** A run that fails if one of its commands does not end. */
-export function runForAuthor(setup: ExperimentSetup, seed = setup.scenario.seed): ExperimentRun {
-  const run = orEndless(() => runExperiment(setup, { seed, limit: new WorkLimit() }))
-  return run instanceof EndlessCommand ? failedRun(setup.chosen.values, [run.message]) : run
 }
 
 function runSeeds(
   source: ExperimentSource,
   values: SettingValues,
   { seeds, simulate = runForAuthor }: ExperimentCheckOptions,
-): readonly ExperimentRun[] {
+): readonly [AuthorRun, ...AuthorRun[]] {
   const setup = readExperiment(source, values)
-  if ("problems" in setup) return [failedRun(values, setup.problems)]
+  if ("problems" in setup) return [failedAuthorRun(values, setup.problems)]
   const first = simulate(setup, setup.scenario.seed)
   if (first.status === "failed") return [first]
   return [first, ...Array.from({ length: seeds - 1 }, (_, i) => simulate(setup, setup.scenario.seed + i + 1))]
@@ -134,28 +129,35 @@ const lateSteps = ({ scenario, plan }: ExperimentSetup): readonly string[] =>
     .map((step) => `the step ${step.name} comes too late: make experiment.duration longer`)
 
 /** Users who take turns never wait for each other, so a server looks fast until it is full. */
-function evenArrivals({ scenario: { script, topology } }: ExperimentSetup): readonly string[] {
+function evenArrivals({ scenario: { script, topology }, experiment }: ExperimentSetup): readonly string[] {
   const expressions = [script.experiment, script.goals, script.let]
   const isFromPrometheus = mentions(expressions, "histogram_quantile")
   if (!isFromPrometheus && !mentions(expressions, "p50") && !mentions(expressions, "p99")) return []
   const byDefault = profileOf(topology).randomArrivals ? "random" : "even"
   const streams = [...(script.traffic ?? []), ...(script.timeline ?? []).flatMap((step) => step.do?.traffic ?? [])]
-  const even = streams.filter(({ to, arrivals = byDefault }) => to !== undefined && arrivals === "even")
+  const even = streams.filter(
+    ({ to, rps, arrivals = byDefault }) =>
+      to !== undefined && arrivals === "even" && rps * experiment.seconds > 1,
+  )
   return [...new Set(even.map(({ name }) => name))]
     .filter((name) => isFromPrometheus || JSON.stringify(expressions).includes(name))
     .map((name) => `the latency of ${name} is measured with even arrivals, which hide queues: set arrivals: random`)
 }
 
-/** In some runs, these may be the experiment's point. In all of them, they are likely a mistake. */
-function mistakesInAll(runs: readonly ExperimentRun[]): readonly string[] {
-  const [first = [], ...others] = runs.map(({ history, unmeasured = [] }) => {
-    const isBrokenAtStart = history?.lanes.some(
-      ({ type, spans: [span] }) =>
-        type === "pod" && span?.from === history.from && span.look !== "ready" && span.look !== "completed",
+/** In some runs, a missing value may be the experiment's point. In all of them, it is likely a mistake. */
+const neverMeasured = (runs: readonly ExperimentRun[]): readonly string[] =>
+  (runs[0]?.unmeasured ?? []).filter((text) => runs.every(({ unmeasured }) => unmeasured?.includes(text)))
+
+function unreadyStart(runs: readonly ExperimentRun[]): readonly string[] {
+  const run = runs.find(({ history }) => {
+    const pods = history?.lanes.flatMap(({ type, spans: [span] }) =>
+      type === "pod" && span?.from === history.from ? [span] : [],
     )
-    return isBrokenAtStart
-      ? [...unmeasured, "a Pod is not ready when the clock starts: `experiment run` shows its state"]
-      : unmeasured
+    const stacked = history?.stacks?.flatMap(({ steps }) => steps[0]?.counts ?? [])
+    return [...(pods ?? []), ...(stacked ?? [])].some(({ look }) => look !== "ready" && look !== "completed")
   })
-  return first.filter((text) => others.every((each) => each.includes(text)))
+  if (!run) return []
+  return [
+    `with ${valuesText(run.values)}, a Pod is not ready when the clock starts: \`experiment run\` shows its state. If that is intended, apply it in the timeline`,
+  ]
 }

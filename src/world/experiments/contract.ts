@@ -1,4 +1,5 @@
-import type { ClusterHistory } from "../history/contract.ts"
+import type { Drawing } from "../figures/contract.ts"
+import type { ClusterHistory, Interval } from "../history/contract.ts"
 import type { Setting, SettingValue, SettingValues } from "../scenarios/script/experiment.ts"
 import type { SettingLine } from "../scenarios/script/with-settings.ts"
 
@@ -13,6 +14,50 @@ export interface Experiment {
   readonly title: string
   readonly seconds: number
   readonly settings: readonly Setting[]
+  readonly figure: FigurePlan
+}
+
+export interface FigurePlan {
+  readonly axis: Interval
+  readonly band?: Interval & { readonly label: string }
+  readonly results: readonly ResultPlan[]
+  readonly goals: readonly string[]
+  /** The rows that it has room for. They decide its height before any run is known. */
+  readonly rows: readonly RowSize[]
+}
+
+export type RowSize = "requests" | "pods" | "lane" | "plot" | "bins"
+
+export interface ResultPlan {
+  /** An experiment without readouts gets a mean, so that it has a result to compare. */
+  readonly type: "readout" | "failed" | "plotMean" | "readyMean"
+  /** Its index in `readouts`. */
+  readonly readout?: number
+  /** The streams whose failed requests it counts. By default, all. */
+  readonly streams?: readonly string[]
+  readonly label?: string
+  readonly unit: string
+  /** Its part of the sentence, for particular values, for "unfinished" and for any "other". */
+  readonly says?: Readonly<Record<string, string>>
+  readonly goal?: GoalBand
+}
+
+export interface GoalBand {
+  readonly atLeast?: number
+  readonly atMost?: number
+}
+
+/** A finished run, as its figure shows it. */
+export interface FigureRun extends Drawing, Pick<ExperimentRun, "values" | "lines" | "status" | "problems" | "goals"> {
+  /** One for each of the plan's results, unless the run has failed. */
+  readonly results: readonly Result[]
+  /** The number of seeds that their ranges cover. */
+  readonly seeds: number
+}
+
+export interface Result extends Omit<Readout, "label" | "unit"> {
+  /** Set if other seeds give other values. */
+  readonly range?: readonly [min: number, max: number]
 }
 
 /** One run, as far as it has been simulated. */
@@ -41,8 +86,16 @@ export interface Readout {
   readonly failedLeftOut?: number
 }
 
-export const meetsGoals = ({ status, goals }: ExperimentRun): boolean =>
+export const meetsGoals = ({ status, goals }: Pick<ExperimentRun, "status" | "goals">): boolean =>
   status === "done" && goals.length > 0 && goals.every(({ isMet }) => isMet)
+
+/** Undefined without a goal. */
+export function isWithinGoal(result: Result | undefined, goal: GoalBand | undefined): boolean | undefined {
+  if (!goal || !result) return undefined
+  const { atLeast = -Infinity, atMost = Infinity } = goal
+  const { value, isAtLeast } = result
+  return typeof value === "number" && value >= atLeast && (isAtLeast ? Infinity : value) <= atMost
+}
 
 export const failedRun = (values: SettingValues, problems: readonly string[]): ExperimentRun => ({
   values,

@@ -1,11 +1,12 @@
 import { describe, expect, test } from "vitest"
 import type { CpuSpan } from "../../core/sim/types.ts"
 import type { ExperimentSource } from "./contract.ts"
-import { finishedRunner, podWith, sourceWith, webService } from "./fixtures/runs.ts"
+import { runSource, podWith, sourceWith, webService } from "./fixtures/runs.ts"
 
+const plainExperiment = { duration: "5s", settings: { n: { max: 1 } } }
 const microsOf = ({ from, until }: CpuSpan): number => Math.round((until - from) * 1e6)
 const spansOf = (source: ExperimentSource): readonly CpuSpan[] =>
-  finishedRunner(source, {}, { recordsCpu: true }).cpuSpans.get("pods/default/web") ?? []
+  runSource(source).cpuSpans.get("pods/default/web") ?? []
 
 // Since profile 6, a server's requests run in a thread pool.
 describe.each([4, 6])("on profile %i", (profile) => {
@@ -15,6 +16,7 @@ describe.each([4, 6])("on profile %i", (profile) => {
       {
         cluster: { profile, nodes: 1 },
         traffic: [{ name: "users", to: "svc/web", rps: 1, arrivals: "even" }],
+        experiment: { ...plainExperiment, rows: [{ label: "CPU", throttling: "web" }] },
         ...fields,
       },
     )
@@ -36,13 +38,13 @@ describe.each([4, 6])("on profile %i", (profile) => {
 
   test("work ends with its machine", () => {
     const timeline = [{ name: "crash", at: "1s", fault: { kind: "NodeCrash", target: { names: ["node-1"] } } }]
-    const { cpuSpans, result } = finishedRunner(limitedTo("10m", { timeline }), {}, { recordsCpu: true })
+    const { cpuSpans, result } = runSource(limitedTo("10m", { timeline }))
     expect(cpuSpans.get("pods/default/web")?.at(-1)?.until).toBeLessThan((result.history?.from ?? 0) + 1.2)
   })
 
   test("recording changes no result", () => {
-    const plain = finishedRunner(limitedTo("100m"))
+    const plain = runSource(limitedTo("100m", { experiment: plainExperiment }))
     expect(plain.cpuSpans.size).toBe(0)
-    expect(finishedRunner(limitedTo("100m"), {}, { recordsCpu: true }).result).toEqual(plain.result)
+    expect(runSource(limitedTo("100m")).result).toEqual(plain.result)
   })
 })

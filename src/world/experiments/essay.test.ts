@@ -5,7 +5,9 @@ import { readFileSync } from "node:fs"
 import { checkExperiment } from "./check-experiment.ts"
 import type { ExperimentRun } from "./contract.ts"
 import { runExperiment } from "./experiment-runner.ts"
-import { writePreview } from "./preview.ts"
+import { curveValues, endValues, gridSize, initialValues } from "./grid.ts"
+import { readPreview } from "./preview.ts"
+import { previewOf, storedRun } from "./store-runs.ts"
 import { loadExperimentSource, readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 
 const folder = resolve("public/rollout")
@@ -20,12 +22,26 @@ test.each([
   ["period", { period: 2 }, 0.35],
   ["shutdown", { sleep: 4 }, 0],
   ["release", { surge: 3, unavailable: 0, sleep: 3 }, 0],
-])("the figure %s shows what the essay says, and its preview is current", async (name, values, share) => {
+])("the figure %s shows what the essay says", (name, values, share) => {
   const setup = setupOf(name)
   const run = runExperiment(setup)
   expect(failedIn(run)).toBeGreaterThan(5)
   expect(failedIn(runExperiment(setupOf(name, values)))).toBeLessThanOrEqual(failedIn(run) * share)
-  await expect(writePreview({ experiment: setup.experiment, run })).toMatchFileSnapshot(join(folder, `${name}.json`))
+})
+
+// To update a file: orrery experiment preview NAME.yaml --out NAME.json
+test.each(["strategy", "readiness", "period", "shutdown", "release"])("the stored runs of %s are current", (name) => {
+  const { experiment, source } = setupOf(name)
+  const { settings } = experiment
+  const rerun = settings.length > 1 ? endValues(settings) : [initialValues(settings), ...curveValues(settings, {})]
+  const { runs, ...head } = previewOf(
+    source,
+    experiment,
+    rerun.map((values) => storedRun(source, values)),
+  )
+  const stored = readPreview(readFileSync(join(folder, `${name}.json`), "utf8"))
+  expect(stored).toEqual({ ...head, runs: expect.arrayContaining([...runs]) })
+  expect(stored?.runs).toHaveLength(gridSize(settings))
 })
 
 test.each(["strategy", "readiness", "shutdown", "release"])("the figure %s passes the author's check @long", (name) => {

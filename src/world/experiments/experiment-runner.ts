@@ -13,7 +13,10 @@ import { foldHistory } from "../history/fold.ts"
 import { historyOfRun } from "../history/read-history.ts"
 import type { RunnerState } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
-import type { ExperimentRun } from "./contract.ts"
+import type { RowSources } from "./authored-rows.ts"
+import type { ExperimentRun, FigureRun } from "./contract.ts"
+import { drawRun } from "./draw-run.ts"
+import { figureRunOf } from "./figure-run.ts"
 import { CpuRecorder } from "./cpu-spans.ts"
 import { readMeasures } from "./measures.ts"
 import { readNodeBins, type BinResource, type NodeBins } from "./node-bins.ts"
@@ -31,8 +34,6 @@ interface RunOptions {
    * the Pods are ready, as it did in 0.4.0.
    */
   readonly warmUp?: Micros | "untilReady"
-  /** Whether to fill `cpuSpans`. */
-  readonly recordsCpu?: boolean
 }
 
 /** Simulates one run of an experiment in a cluster of its own, a slice at a time. */
@@ -49,7 +50,8 @@ export class ExperimentRunner {
     const { seed = setup.scenario.seed, limit, warmUp = warmUpOf(setup.source) } = options
     const { topology, script } = setup.scenario
     this.#setup = setup
-    const cpuTap: CpuTap | undefined = options.recordsCpu ? (...work) => this.#cpu.record(...work) : undefined
+    const recordsCpu = setup.plan.rows.some(({ spec }) => spec.throttling !== undefined)
+    const cpuTap: CpuTap | undefined = recordsCpu ? (...work) => this.#cpu.record(...work) : undefined
     this.#world = new World({ ...setupOf(topology), meter: limit, cpuTap }, { from: booted })
     this.#kernel = this.#world.kernels[0] as Kernel
     this.#cpu = new CpuRecorder(this.#kernel, warmUpBeginsAt(booted) + warmUpMax + setup.plan.duration)
@@ -58,11 +60,6 @@ export class ExperimentRunner {
     const start = { type: "play/start", script, seed } as const
     if (warmUp === "untilReady") this.#world.input(scenarioRunnerOf(topology), start)
     else this.#world.input(scenarioRunnerOf(topology), { ...start, warmUp }, warmUpBeginsAt(booted))
-  }
-
-  /** Whether the manifests have been applied, and the clock runs. */
-  get hasStarted(): boolean {
-    return this.#runner?.runState?.startedAt !== undefined
   }
 
   get isOver(): boolean {
@@ -82,7 +79,7 @@ export class ExperimentRunner {
     return this.#notices.notices
   }
 
-  /** By the Pod's key, such as "pods/default/api-x", in seconds of cluster time. Empty without `recordsCpu`. */
+  /** By the Pod's key, such as "pods/default/api-x", in seconds of cluster time. Empty unless a row draws them. */
   get cpuSpans(): ReadonlyMap<string, readonly CpuSpan[]> {
     return this.#cpu.spansByPod
   }
@@ -93,6 +90,16 @@ export class ExperimentRunner {
   }
 
   get result(): ExperimentRun {
+    return this.#read().result
+  }
+
+  /** What a figure shows of the run. */
+  get figure(): FigureRun {
+    const { result, sources } = this.#read()
+    return sources ? drawRun(this.#setup, result, sources) : figureRunOf(result, undefined)
+  }
+
+  #read(): { readonly result: ExperimentRun; readonly sources?: RowSources } {
     const { chosen, plan } = this.#setup
     const runner = this.#runner
     const run = runner && viewScenarioRun(runner, this.#world.now)
@@ -114,15 +121,20 @@ export class ExperimentRunner {
       })),
     }
     const history = run && historyOfRun(this.#kernel, run)
-    if (!history) return result
-    const { readouts, plots, lanes } = readMeasures(
+    if (!history) return { result }
+    const { readouts, series } = readMeasures(
       plan.measures,
       runner?.runState?.measurements?.values() ?? [],
       history,
       history.traffic,
     )
     const folded = foldHistory(history)
-    return { ...result, readouts, history: { ...folded, lanes: [...folded.lanes, ...lanes], plots } }
+    const lanes = [...folded.lanes, ...[...series.values()].filter((each) => "spans" in each)]
+    const plots = [...series.values()].filter((each) => "points" in each)
+    return {
+      result: { ...result, readouts, history: { ...folded, lanes, plots } },
+      sources: { history, series, cpuSpans: this.cpuSpans, bins: (resource) => this.nodeBins(resource) },
+    }
   }
 
   /** The run so far, as a cluster that the sandbox can open. */
@@ -144,8 +156,11 @@ export class ExperimentRunner {
 }
 
 /** Simulates a whole run at once. */
-export function runExperiment(setup: ExperimentSetup, options?: RunOptions): ExperimentRun {
+export function finishedRunner(setup: ExperimentSetup, options?: RunOptions): ExperimentRunner {
   const runner = new ExperimentRunner(setup, bootedCheckpoint(setup.scenario.topology), options)
   while (!runner.isOver) runner.advance()
-  return runner.result
+  return runner
 }
+
+export const runExperiment = (setup: ExperimentSetup, options?: RunOptions): ExperimentRun =>
+  finishedRunner(setup, options).result

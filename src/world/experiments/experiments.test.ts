@@ -4,7 +4,6 @@ import type { ClusterHistory } from "../history/contract.ts"
 import { checkExperiment } from "./check-experiment.ts"
 import type { ExperimentSource } from "./contract.ts"
 import { runExperiment } from "./experiment-runner.ts"
-import { readPreview, writePreview, type ExperimentPreview } from "./preview.ts"
 import { readExperiment, type ExperimentSetup } from "./read-experiment.ts"
 
 const app = readFileSync("public/rollout/period-app.yaml", "utf8")
@@ -197,19 +196,4 @@ test("the author's check names a command that does not end @slow", () => {
     { manifests: [], traffic: [], timeline: [{ name: "loop", at: "1s", do: { run: "while true; do :; done" } }] },
   )
   expect(checkExperiment(source, { seeds: 1 }).errors).toEqual([expect.stringMatching(/did not end.*: while true/)])
-})
-
-test("a preview that was cut off or edited is ignored", () => {
-  const text = readFileSync("public/rollout/period.json", "utf8")
-  expect(readPreview(text)?.run.status).toBe("done")
-  for (const damaged of [text.slice(0, 500), text.replace('"lanes"', '"rows"'), "null", ""])
-    expect(readPreview(damaged)).toBeUndefined()
-})
-
-test("a written preview can be read, unless its version or its experiment differs", () => {
-  const preview = { experiment: { title: "Probes" }, run: { status: "done" } } as ExperimentPreview
-  const text = writePreview(preview)
-  expect(readPreview(text)).toMatchObject(preview)
-  expect(readPreview(text.replace('"version":1', '"version":2'))).toBeUndefined()
-  expect(readPreview(text.replace("Probes", "Rollouts"))).toBeUndefined()
 })

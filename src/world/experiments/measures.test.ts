@@ -2,9 +2,15 @@ import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { Measure } from "../scenarios/script/experiment-plan.ts"
 import type { Readout } from "./contract.ts"
-import { readMeasures } from "./measures.ts"
+import * as measuring from "./measures.ts"
 
 type Values = Readout["value"][]
+
+function readMeasures(...args: Parameters<typeof measuring.readMeasures>) {
+  const { readouts, series } = measuring.readMeasures(...args)
+  const all = [...series.values()]
+  return { readouts, plots: all.filter((each) => "points" in each), lanes: all.filter((each) => "spans" in each) }
+}
 
 const naming = { label: "a", unit: "s" }
 const measureOf = (type: Measure["type"]) => ({ type, ...naming }) as Measure
@@ -28,6 +34,10 @@ test.each<[Measure["type"], Values, Readout["value"]]>([
   ["min", [3, null, 1, 2], 1],
   ["min", [0, 1], 0],
   ["min", [4], 4],
+  ["mean", [1, 1, 1, null, 5], 2],
+  ["mean", [null], null],
+  ["total", [2, 2, null, 3], 7],
+  ["total", ["a"], null],
   ["while", [true, true, false, true, false], 3],
   ["while", [null, true, null], 1],
   ["while", [false, null], 0],

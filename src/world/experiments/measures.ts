@@ -1,7 +1,7 @@
 // Turns the samples that the scenario runner took into readouts, plots and lanes.
 import type { Measurement } from "../scenarios/run-state.ts"
 import type { HistoryPlot, Interval, Lane, StateSpan, TrafficLane } from "../history/contract.ts"
-import { joinAdjacent, toSeconds } from "../history/intervals.ts"
+import { joinAdjacent, meanOverTime, toSeconds, totalOverTime } from "../history/intervals.ts"
 import type { SettingValue } from "../scenarios/script/experiment.ts"
 import type { Readout } from "./contract.ts"
 import type { Measure } from "../scenarios/script/experiment-plan.ts"
@@ -12,8 +12,8 @@ interface Held extends Interval {
 
 export interface Measured {
   readonly readouts: readonly Readout[]
-  readonly plots: readonly HistoryPlot[]
-  readonly lanes: readonly Lane[]
+  /** A plot for each measure with numbers, and a lane for each with other values. */
+  readonly series: ReadonlyMap<Measure, HistoryPlot | Lane>
 }
 
 export function readMeasures(
@@ -22,7 +22,7 @@ export function readMeasures(
   window: Interval,
   traffic: readonly TrafficLane[] = [],
 ): Measured {
-  const measured = { readouts: [] as Readout[], plots: [] as HistoryPlot[], lanes: [] as Lane[] }
+  const measured = { readouts: [] as Readout[], series: new Map<Measure, HistoryPlot | Lane>() }
   const starts = samples.map(({ at }, i) => (i === 0 ? window.from : toSeconds(at)))
   for (const [index, measure] of measures.entries()) {
     const { label, unit } = measure
@@ -42,9 +42,9 @@ export function readMeasures(
       const leftOut = measure.type === "value" ? leftOutOfLast : leftOutOfRun
       measured.readouts.push({ ...readoutOf(measure, held), ...failedLeftOut(leftOut) })
     } else if (held.some(({ value }) => value !== null && typeof value !== "number"))
-      measured.lanes.push(valueLane(index, label, held))
+      measured.series.set(measure, valueLane(index, label, held))
     else
-      measured.plots.push({
+      measured.series.set(measure, {
         label,
         unit,
         points: held.map(({ from, value }) => [from, value as number | null]),
@@ -61,6 +61,8 @@ function failedLeftOut(counts: readonly number[]): Pick<Readout, "failedLeftOut"
 
 function readoutOf({ type, label, unit }: Measure, held: readonly Held[]): Readout {
   const last = held.at(-1)?.value ?? null
+  if (type === "mean") return { label, unit, value: meanOverTime(held) }
+  if (type === "total") return { label, unit, value: totalOverTime(held) }
   if (type === "min" || type === "max") {
     const numbers = held.flatMap(({ value }) => (typeof value === "number" ? [value] : []))
     return { label, unit, value: numbers.length > 0 ? Math[type](...numbers) : null }

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
-import { finishedRunner, podWith, sourceWith } from "./fixtures/runs.ts"
+import { runSource, podWith, sourceWith } from "./fixtures/runs.ts"
 
 const requesting = (cpu: string): object => ({ resources: { requests: { cpu, memory: "64Mi" } } })
 
@@ -12,7 +12,7 @@ test("bins hold what the scheduler counts", () => {
     podWith("huge", requesting("100")),
   ]
   const timeline = [{ name: "create", at: "1s", do: { kubectl: "create deployment web --image=nginx" } }]
-  const runner = finishedRunner(sourceWith(pods, { timeline }), {}, { warmUp: seconds(5) })
+  const runner = runSource(sourceWith(pods, { timeline }), {}, { warmUp: seconds(5) })
   const { nodes, pending } = runner.nodeBins("cpu")
   expect(nodes).toMatchObject([{ name: "node-1", capacity: 4 }])
   expect(nodes[0]?.pods.filter(({ isSystem }) => !isSystem)).toMatchObject([
@@ -25,5 +25,5 @@ test("bins hold what the scheduler counts", () => {
 
 test("a control plane node is a bin once it has a user's Pod", () => {
   const spec = { nodeSelector: { "node-role.kubernetes.io/control-plane": "" }, tolerations: [{ operator: "Exists" }] }
-  expect(finishedRunner(sourceWith([podWith("web", {}, spec)])).nodeBins("cpu").nodes).toHaveLength(2)
+  expect(runSource(sourceWith([podWith("web", {}, spec)])).nodeBins("cpu").nodes).toHaveLength(2)
 })

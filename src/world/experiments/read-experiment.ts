@@ -5,6 +5,7 @@ import { toSeconds } from "../history/intervals.ts"
 import type { SettingValues } from "../scenarios/script/experiment.ts"
 import type { ChosenSettings } from "../scenarios/script/with-settings.ts"
 import type { Experiment, ExperimentSource } from "./contract.ts"
+import { planFigure } from "./figure-plan.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { isObject } from "../../core/base/json.ts"
 import { scenarioReferences } from "../cluster/scenario-references.ts"
@@ -64,6 +65,7 @@ export function readExperiment(
     title: scenario.script.title ?? "",
     seconds: toSeconds(plan.duration),
     settings: chosen.settings,
+    figure: planFigure(plan, scenario.script, textOf(file) ?? ""),
   }
   return {
     source: { file, files },

@@ -4,7 +4,7 @@ import { seconds } from "../../core/base/time.ts"
 import { parseSaved } from "../cluster/recording/read.ts"
 import { writeSaved } from "../cluster/recording/write.ts"
 import type { ExperimentSource } from "./contract.ts"
-import { finishedRunner, podWith, sourceWith, webService } from "./fixtures/runs.ts"
+import { runSource, podWith, sourceWith, webService } from "./fixtures/runs.ts"
 import { bootedCheckpoint, findWarmUp, warmUpOf } from "./warm-up.ts"
 import { loadExperimentSource } from "./read-experiment.ts"
 
@@ -14,7 +14,7 @@ test("the start-up time does not move the first scaling, and slow Pods are ready
   const { file, files } = loadExperimentSource("delay.yaml", readInput)
   const source = { file, files: { ...files, [file]: files[file]?.replace("duration: 3m", "duration: 1m") ?? "" } }
   const runs = [0, 5, 10, 20, 25, 90, 120].map((start) => {
-    const { history } = finishedRunner(source, { start }).result
+    const { history } = runSource(source, { start }).result
     const [wanted, ready] = history?.plots ?? []
     const scaledAt = wanted?.points.find(([, replicas]) => Number(replicas) > 2)?.[0]
     return { from: history?.from, scaledAt, ready: ready?.points[0]?.[1] }
@@ -26,7 +26,7 @@ test("the start-up time does not move the first scaling, and slow Pods are ready
 const unready = sourceWith([podWith("web", { readinessProbe: { tcpSocket: { port: 1 } } })])
 
 test("the clock starts after the warm-up even without ready Pods, and the recording keeps it", () => {
-  const { result, saved } = finishedRunner(unready, {}, { warmUp: seconds(7), seed: 9 })
+  const { result, saved } = runSource(unready, {}, { warmUp: seconds(7), seed: 9 })
   expect(result.history).toMatchObject({ from: 68, until: 73 })
   const text = JSON.stringify(writeSaved(saved))
   const read = parseSaved(text)
@@ -79,8 +79,8 @@ test("users from outside have an address at the start, and a missing entrance is
     goals: [{ name: "served", expect: "n > 0 && traffic('users').failed == 0" }],
   }
   for (const seed of [1, 2, 3]) {
-    const { result } = finishedRunner(sourceWith([podWith("web"), webService, ingress], fields), {}, { seed })
+    const { result } = runSource(sourceWith([podWith("web"), webService, ingress], fields), {}, { seed })
     expect(result).toMatchObject({ problems: [], goals: [{ isMet: true }] })
   }
-  expect(finishedRunner(sourceWith([], fields)).result.problems).toEqual([expect.stringContaining("cannot start")])
+  expect(runSource(sourceWith([], fields)).result.problems).toEqual([expect.stringContaining("cannot start")])
 })

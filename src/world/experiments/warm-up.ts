@@ -85,12 +85,14 @@ const readyDurations = (results: readonly Trial[]): readonly number[] =>
 
 function warmUpFor(first: Trial, bySetting: readonly (readonly Trial[])[]): Micros {
   const all = [first, ...bySetting.flat()]
-  // The delays of several settings can add up, as those of an init container and of the server after it do.
-  const delays = bySetting.map((results) => Math.max(first.duration, ...readyDurations(results)) - first.duration)
-  const combined = delays.reduce((sum, delay) => sum + delay, first.duration)
-  const latest = Math.max(combined, ...all.map(({ duration }) => duration))
-  // A value in the middle of a slider can be later than both ends, for example if it just misses a probe.
+  // A value whose Pods never become ready must not make the Jobs and leaks of all other runs a minute older.
   const ready = readyDurations(all)
+  const durations = ready.length > 0 ? ready : all.map(({ duration }) => duration)
+  const base = first.isReady ? first.duration : Math.max(...durations)
+  // The delays of several settings can add up, as those of an init container and of the server after it do.
+  const delays = bySetting.map((results) => Math.max(base, ...readyDurations(results)) - base)
+  const latest = delays.reduce((sum, delay) => sum + delay, base)
+  // A value in the middle of a slider can be later than both ends, for example if it just misses a probe.
   const spread = ready.length > 0 ? Math.max(...ready) - Math.min(...ready) : 0
   const margin = marginMin + Math.min(extraMarginMax, spread / 4)
   return seconds(Math.ceil(Math.min(warmUpMax, latest + margin) / seconds(1)))

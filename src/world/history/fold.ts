@@ -17,7 +17,7 @@ const stackSteps = 200
 const stackOrder: readonly Look[] = ["ready", "notReady", "starting", "failed", "unknown", "terminating", "completed"]
 
 /** Whether anything changed or was wrong in a lane. */
-const isEventful = ({ spans, failures, marks, requests }: Lane, window: Interval): boolean =>
+export const isEventful = ({ spans, failures, marks, requests }: Lane, window: Interval): boolean =>
   failures.length > 0 ||
   marks.length > 0 ||
   requests.some(({ failed }) => failed > 0) ||

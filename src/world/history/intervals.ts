@@ -22,3 +22,17 @@ export function joinAdjacent<T extends Interval>(intervals: readonly T[], areAli
   }
   return joined
 }
+
+type HeldValue = Interval & { readonly value: unknown }
+
+/** The sum of each number times the seconds for which it held. Null if there is no number. */
+export function totalOverTime(held: readonly HeldValue[]): number | null {
+  const areas = held.flatMap(({ from, until, value }) => (typeof value === "number" ? [value * (until - from)] : []))
+  return areas.length === 0 ? null : Number(areas.reduce((sum, area) => sum + area).toPrecision(9))
+}
+
+/** The time without a number does not count. */
+export function meanOverTime(held: readonly HeldValue[]): number | null {
+  const seconds = totalOverTime(held.map((each) => ({ ...each, value: typeof each.value === "number" ? 1 : null })))
+  return seconds ? Number(((totalOverTime(held) ?? 0) / seconds).toPrecision(6)) : null
+}

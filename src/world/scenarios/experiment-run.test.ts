@@ -47,3 +47,8 @@ test("an expression keeps its value while it waits for a response, and loses it 
   const pending = { error: samplePending }
   expect(samplesOf([pending, { value: 3 }, pending, { error: "no such key" }])).toEqual([null, 3, 3, null])
 })
+
+test("a condition is sampled at the tick at which it changes, so that a brief one is not missed", () => {
+  const results = [false, false, true, false, false].map((value) => ({ value }))
+  expect(samplesOf(results, { type: "bool", duration: seconds(900) })).toEqual([false, true, false])
+})

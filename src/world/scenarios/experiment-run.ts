@@ -11,10 +11,11 @@ import { valueIn } from "./conditions/vocabulary.ts"
 import type { RunContext } from "./run-context.ts"
 import { noteResult } from "./warnings.ts"
 import { byText } from "../../core/api/go-json.ts"
-import type { ExperimentPlan } from "./script/experiment-plan.ts"
+import type { ExperimentPlan, Measure } from "./script/experiment-plan.ts"
 
-/** A long run is sampled less often than at every tick. */
-const samplesMax = 300
+/** A long run is sampled less often than at every tick, and also whenever one of its conditions changes. */
+const regularSamples = 300
+const samplesMax = 1_000
 const textLengthMax = 100
 
 const shortened = (text: string): string => (text.length > textLengthMax ? `${text.slice(0, textLengthMax)}…` : text)
@@ -22,9 +23,15 @@ const shortened = (text: string): string => (text.length > textLengthMax ? `${te
 export function takeMeasurements(ctx: RunContext, { duration, measures }: ExperimentPlan): void {
   const { runState, context, evalContext, scenario } = ctx
   const measurements = (runState.measurements ??= new Table<number, Measurement>())
-  const [slot = -1, last] = measurements.last() ?? []
-  const current = Math.floor(((context.now - (runState.startedAt ?? 0)) * samplesMax) / duration)
-  if (current === slot || measures.length === 0) return
+  const [, last] = measurements.last() ?? []
+  const slotOf = (at: number): number => Math.floor(((at - (runState.startedAt ?? 0)) * regularSamples) / duration)
+  const hasChanged = ({ expression }: Measure, i: number): boolean => {
+    if (expression.type !== "bool" || measurements.size >= samplesMax) return false
+    const result = expression.run({ ...evalContext, omitsEmptyPercentiles: true }, valueIn(evalContext), scenario.fuel)
+    return "value" in result && result.value !== last?.values[i]
+  }
+  const isDue = !last || slotOf(context.now) > slotOf(last.at) || measures.some(hasChanged)
+  if (!isDue || measures.length === 0) return
   const leftOut: Record<number, Record<string, number>> = {}
   const values = measures.map(({ expression }, i) => {
     const onPercentile = (stream: string, failed: number): void => {
@@ -40,7 +47,7 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
     if (typeof value !== "number") return shortened(expression.text(value).trim())
     return expression.type === "duration" ? value / seconds(1) : Number.isFinite(value) ? value : null
   })
-  measurements.set(current, deepFreeze({ at: context.now, values, leftOut }))
+  measurements.set(context.now, deepFreeze({ at: context.now, values, leftOut }))
 }
 
 /**

@@ -7,7 +7,6 @@ import { readFileSync } from "node:fs"
 import { Table } from "../../../core/base/table.ts"
 import { minutes, plus, seconds } from "../../../core/base/time.ts"
 import type { JournalWriter } from "../../../core/sim/kernel-api.ts"
-import type { WorkerResponse } from "../../../worker/protocol/protocol.ts"
 import { answerExperimentRequest } from "../../../worker/session/experiment-job.ts"
 import { scenarioRunnerOf } from "../../../world/cluster/hosts.ts"
 import { journalWriter } from "../../../world/cluster/journal/writer.ts"
@@ -27,35 +26,31 @@ const fivePods = (): ExperimentSource =>
       .replace("rps: 4", "rps: 5"),
   )
 
-/** Milliseconds from a request to its first lanes and to its end, as the worker answers it. */
-async function timeRun(period: number): Promise<{ drawn: number; done: number }> {
+/** Milliseconds from a request to the worker's answer. */
+async function timeRun(period: number): Promise<number> {
   const request = { type: "experiment/run", id: "", source: fivePods(), values: { period } } as const
   const start = performance.now()
-  let drawn = Infinity
-  const respond = (response: WorkerResponse): void => {
-    if (response.type === "experiment/run" && response.run.history) drawn = Math.min(drawn, performance.now() - start)
-  }
   await answerExperimentRequest(
     request,
-    { respond, soon: setImmediate, wallMillis: () => performance.now() },
+    { respond() {}, soon: setImmediate, wallMillis: () => performance.now() },
     () => true,
   )
-  return { drawn, done: performance.now() - start }
+  return performance.now() - start
 }
 
-const changedSetting = (id: string, title: string, field: "drawn" | "done", atMost: number): Bench => ({
-  id,
-  title,
+const changedSetting: Bench = {
+  id: "experiment-run",
+  title: "A changed setting until two minutes are complete",
   unit: "ms",
-  aim: { atMost },
+  aim: { atMost: 1_500 },
   async run() {
     // A figure computes its first run before the reader changes a setting.
     await timeRun(10)
     const times: number[] = []
-    for (const period of [2, 5, 1, 15, 7]) times.push((await timeRun(period))[field])
+    for (const period of [2, 5, 1, 15, 7]) times.push(await timeRun(period))
     return { value: median(times), beside: { worst: Math.max(...times) } }
   },
-})
+}
 
 /** Five Pods with traffic, and a rollout every half minute. */
 function busyWorld(journal: JournalWriter): World {
@@ -105,9 +100,4 @@ const journalSize: Bench = {
   },
 }
 
-export const historyBenches: readonly Bench[] = [
-  changedSetting("experiment-start", "A changed setting until its first lanes", "drawn", 100),
-  changedSetting("experiment-run", "A changed setting until two minutes are complete", "done", 1_500),
-  journalCpu,
-  journalSize,
-]
+export const historyBenches: readonly Bench[] = [changedSetting, journalCpu, journalSize]

@@ -3,8 +3,11 @@ import type { ExperimentSource } from "../../../world/experiments/contract.ts"
 import { mappingIn } from "../read/references.ts"
 
 /** The paths of the texts that a figure shows. */
-const labelPath =
-  /^\.spec\.(title|(timeline|goals)\.\d+\.title|experiment\.(settings|readouts|plots)\.\w+\.(label|unit))$/
+const labelPaths = [
+  /^\.spec\.((timeline|goals)\.\d+\.)?title$/,
+  /^\.spec\.experiment\.(settings|readouts|plots|rows)\.\w+\.(label|unit|says|(says|labels)\..+)$/,
+  /^\.spec\.experiment\.(band|(plots|rows)\.\d+\.(threshold|lines\.\d+))\.label$/,
+]
 
 /** The experiment with its titles, labels and units translated. */
 export function mapLabels(source: ExperimentSource, translate: (text: string) => string): ExperimentSource {
@@ -12,7 +15,7 @@ export function mapLabels(source: ExperimentSource, translate: (text: string) =>
     if (Array.isArray(value)) return (value as readonly Json[]).map((item, i) => map(item, `${path}.${i}`))
     if (isObject(value))
       return Object.fromEntries(Object.entries(value).map(([name, inner]) => [name, map(inner, `${path}.${name}`)]))
-    return typeof value === "string" && labelPath.test(path) ? translate(value) : value
+    return typeof value === "string" && labelPaths.some((pattern) => pattern.test(path)) ? translate(value) : value
   }
   const { file, files } = source
   const original = mappingIn(files[file] ?? "")

@@ -2,6 +2,8 @@ import { FlaskConical, Network, X } from "lucide-react"
 import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { experimentEngine } from "../../cluster/engine/connection.ts"
+import { isSandboxed } from "../../cluster/engine/visit.ts"
+import { siteUrl } from "../../platform/site-url.ts"
 import { loadBootSnapshot } from "../../cluster/opening/boot-snapshots.ts"
 import { navigate, useScreen } from "../../navigation/navigate.ts"
 import { experimentOn } from "../../navigation/screen.ts"
@@ -22,6 +24,9 @@ const services: ExperimentServices = {
   engine: experimentEngine,
   loadSnapshot: (topology) => loadBootSnapshot(topology.seed, topology),
 }
+
+/** A value that a drag only passes is no answer. */
+const restMillis = 500
 
 /** Switches between the experiment and the diagram. */
 export function ExperimentBar({ staged }: Props): ReactNode {
@@ -58,11 +63,22 @@ export function ExperimentStage({ staged }: Props): ReactNode {
   useEffect(() => controller.start(), [controller])
   const solving = useStore(controller.store, solvingValues)
   useEffect(() => {
-    if (solving) staged.onGoalsMet?.(solving)
-  }, [solving, staged])
+    if (!solving) return undefined
+    const submit = (): void => {
+      controller.markSolved()
+      staged.onGoalsMet?.(solving)
+    }
+    const hasSlider = controller.store.getState().experiment?.settings.some(({ control }) => control === "slider")
+    const timer = setTimeout(submit, hasSlider ? restMillis : 0)
+    return () => clearTimeout(timer)
+  }, [solving, staged, controller])
   return (
-    <div className="relative h-full overflow-y-auto [container:experiment-stage/size]">
-      <ExperimentFigure controller={controller} />
+    <div className="relative h-full overflow-y-auto">
+      <ExperimentFigure
+        controller={controller}
+        sandboxUrl={isSandboxed() ? undefined : siteUrl("./")}
+        isTask={staged.onGoalsMet !== undefined}
+      />
     </div>
   )
 }

@@ -16,7 +16,9 @@ import { SavedClusterNotice } from "../saved-work/notice.tsx"
 import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 
 /** The maximum height of the task pane. A lesson gets more of the screen until the learner uses the tool below it. */
-function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean): string {
+function taskHeight(shown: Tab | "diagram", isSheetInUse: boolean, showsExperiment: boolean): string {
+  // The height is fixed, so that an explanation does not move the slider from under the finger.
+  if (shown === "diagram" && showsExperiment) return "h-[max(200px,100%-580px)] wide-low:h-auto"
   if (shown === "diagram")
     return "max-h-[54%] has-data-[testid=manifest]:max-h-[68%] has-data-[testid=object-editor]:max-h-[68%] has-data-[testid=guess]:max-h-[76%]"
   return isSheetInUse ? "max-h-[50%]" : "max-h-[50%] has-data-lesson:max-h-[76%]"
@@ -88,7 +90,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       {hasTask && !isTaskTab && (
         <div
           hidden={maximized !== undefined && maximized !== "task"}
-          className={`grid ${taskHeight(shown, isSheetInUse)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
+          className={`grid ${taskHeight(shown, isSheetInUse, showsExperiment)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
           data-region="task"
         >
           <TaskPane />

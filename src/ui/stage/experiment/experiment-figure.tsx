@@ -1,148 +1,180 @@
-import { CircleCheck, ExternalLink, List, RotateCcw, Target } from "lucide-react"
-import { translateMessage as t } from "../../../messages/format.ts"
-import { useEffect, useRef, useState, type ReactNode } from "react"
+import { Circle, CircleCheck, CircleX } from "lucide-react"
+import { useMemo, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
-import { useShallow } from "zustand/react/shallow"
-import { runResultsText } from "../../../messages/history-text.ts"
-import type { Experiment, ExperimentRun, SettingLine } from "../../../worker/protocol/experiment.ts"
-import { isSandboxed } from "../../cluster/engine/visit.ts"
-import { siteUrl } from "../../platform/site-url.ts"
-import { Button } from "../../widgets/button.tsx"
-import { HistoryLegend } from "../../widgets/history/history-legend.tsx"
-import { initialValues, runKey, type ExperimentController } from "./experiment-store.ts"
-import { ExperimentProblems, RunPanel, settingsText } from "./run-panel.tsx"
+import { translateMessage as t } from "../../../messages/format.ts"
+import { endValues, initialValues, runKey, type Experiment, type RowSize } from "../../../worker/protocol/experiment.ts"
+import { chooseRows } from "../../../worker/protocol/figure.ts"
+import { planRows } from "../../widgets/run-chart/row-plan.ts"
+import { RunChart } from "../../widgets/run-chart/run-chart.tsx"
+import { describeRun } from "../../widgets/run-chart/run-reader.tsx"
+import { useSize } from "../../widgets/use-size.ts"
+import { ExperimentProblems } from "./experiment-problems.tsx"
+import { sweepOf, type KeptRun } from "./experiment-state.ts"
+import type { ExperimentController } from "./experiment-store.ts"
+import { FigureFooter } from "./figure-footer.tsx"
+import { FigureSentence } from "./figure-sentence.tsx"
+import { FigureText } from "./figure-text.tsx"
+import { announcementOf, leadingResults, rankResults, resultLabel, resultText } from "./finding.ts"
 import { SettingControl } from "./setting-control.tsx"
-import { scrollIntoView } from "../../platform/scroll.ts"
 
-/** An experiment's settings, and its first and latest runs on one time axis. The caller starts the controller. */
-export function ExperimentFigure({ controller }: { readonly controller: ExperimentController }): ReactNode {
-  const { experiment, problems, isEngineReady, values, tried } = useStore(
-    controller.store,
-    useShallow(({ runs: _runs, ...rest }) => rest),
+interface Props {
+  /** The caller starts it. */
+  readonly controller: ExperimentController
+  /** The site's address. Without it, a run cannot be opened in the sandbox. */
+  readonly sandboxUrl?: string | undefined
+  /** In a task, the curves have only the values that were tried, until it is solved. */
+  readonly isTask?: boolean
+}
+
+/** One run of an experiment among the results of all its values. Its height depends on no run. */
+export function ExperimentFigure(props: Props): ReactNode {
+  const { controller } = props
+  const experiment = useStore(controller.store, (state) => state.experiment)
+  const problems = useStore(controller.store, (state) => state.problems)
+  if (experiment) return <Figure {...props} experiment={experiment} />
+  if (problems.length === 0) return <p className="grid h-72 place-items-center text-muted">{t("experiment>loading")}</p>
+  return (
+    <div className="p-3">
+      <p className="font-semibold">{t("experiment>invalid")}</p>
+      <ExperimentProblems problems={problems} onRetry={() => controller.retry()} />
+    </div>
   )
-  const shown = [initialValues(experiment), ...tried]
-  // Runs of neighbouring values arrive too, and must not draw the figure again.
-  const runs = useStore(
-    controller.store,
-    useShallow((state) => shown.map((each) => state.runs.get(runKey(each)))),
+}
+
+const rowHeights: Readonly<Record<RowSize, number>> = { requests: 64, pods: 116, lane: 58, plot: 92, bins: 140 }
+const chartHeight = { axes: 38, band: 16, max: 340, shrinksTo: 0.7 }
+const padding = 24
+const ifDone = (run: KeptRun | undefined): KeptRun | undefined => (run?.status === "done" ? run : undefined)
+
+/** Where Pods are divided among several rows, each has few of them. */
+function chartHeightOf({ rows, band }: Experiment["figure"]): number {
+  const heights = rows.map((size, i) => rowHeights[size === "pods" && rows.indexOf(size) < i ? "lane" : size])
+  return Math.min(
+    chartHeight.max,
+    heights.reduce((sum, each) => sum + each, chartHeight.axes + (band ? chartHeight.band : 0)),
   )
+}
+
+function Figure({
+  controller,
+  experiment,
+  sandboxUrl,
+  isTask = false,
+}: Props & { readonly experiment: Experiment }): ReactNode {
+  const state = useStore(controller.store)
+  const { values, runs, tried } = state
+  const { settings, figure } = experiment
+  const [width, figureRef] = useSize("clientWidth")
+  const [height, chartRef] = useSize("clientHeight")
   const [isText, setIsText] = useState(false)
-  // The first run is not announced when it appears, but it is after Reset.
-  const [hasChanged, setHasChanged] = useState(false)
-  if (tried.length > 0 && !hasChanged) setHasChanged(true)
-  const currentIndex = shown.findIndex((each) => runKey(each) === runKey(values))
-  const current = runs[currentIndex]
-  // A run's lines arrive a moment after its value was chosen.
-  const [lines, setLines] = useState<readonly SettingLine[]>([])
-  if (current && current.lines.length > 0 && current.lines !== lines) setLines(current.lines)
-  const list = useRef<HTMLOListElement>(null)
-  const finished = current?.status === "done" ? current : undefined
-  useEffect(() => {
-    if (finished) scrollIntoView(list.current?.children.item(currentIndex) as HTMLElement | null)
-  }, [finished, currentIndex])
-  const retry = (): void => controller.retry()
-  if (problems.length > 0)
-    return (
-      <div className="p-3">
-        <p className="font-semibold">{t("experiment>invalid")}</p>
-        <ExperimentProblems problems={problems} onRetry={retry} />
-      </div>
-    )
-  if (!experiment) return <p className="grid h-72 place-items-center text-muted">{t("experiment>loading")}</p>
-  const waitingText = t(isEngineReady ? "experiment>running" : "experiment>loading")
-  const histories = runs.flatMap((run) => run?.history ?? [])
+  const { done, keys, rows, results } = useMemo(() => {
+    const all = [...runs.values()].filter(ifDone)
+    const ends = endValues(settings).flatMap((end) => ifDone(runs.get(runKey(end))) ?? [])
+    const chosen = chooseRows(ends.length > 0 ? ends : all, figure.axis, figure.rows.length)
+    return { done: all, keys: chosen, rows: planRows(chosen, all, figure.axis), results: rankResults(experiment, ends) }
+  }, [experiment, settings, figure, runs])
+  const first = ifDone(runs.get(runKey(initialValues(settings))))
+  const current = runs.get(runKey(values))
+  const run = ifDone(current)
+  // The last run stays, faintly, until the chosen one is known.
+  const [drawn, setDrawn] = useState(run)
+  if (run && run !== drawn) setDrawn(run)
+  const isUnsolved = isTask && figure.goals.length > 0 && !state.isSolved
+  const sweeps = settings.map((setting) => ({ setting, points: sweepOf(setting, state, isUnsolved) }))
+  const problems = [...state.problems, ...(current?.problems ?? [])]
+  const waiting = t(state.isEngineReady ? "experiment>running" : "experiment>loading")
+  const isWide = width >= 600
+  const preferred = chartHeightOf(figure)
   return (
     <figure
+      ref={figureRef}
       aria-label={experiment.title}
-      className="@container flex flex-col bg-canvas text-body [@container_experiment-stage_(height>460px)]:h-full"
+      className="@container mx-auto flex max-h-full max-w-4xl flex-col bg-canvas px-3 pt-2 text-body"
       data-testid="experiment"
+      data-status={current?.isProvisional ? "preview" : (current?.status ?? "running")}
     >
-      <div className="flex flex-wrap gap-x-6 gap-y-1.5 bg-surface px-3 py-2.5 empty:hidden">
-        {experiment.settings.map((setting) => (
+      <FigureSentence
+        {...{ experiment, results, run, first }}
+        width={width - padding}
+        status={problems.length > 0 ? t("experiment>invalid") : waiting}
+      />
+      <div
+        className={`grid shrink-0 gap-x-4 gap-y-1 ${isWide || settings.length < 2 ? "auto-cols-fr grid-flow-col" : "grid-cols-2 *:odd:last:col-span-2"}`}
+      >
+        {sweeps.map(({ setting, points }) => (
           <SettingControl
             key={setting.name}
             setting={setting}
-            value={values[setting.name] ?? setting.initial}
-            lines={lines}
-            controller={controller}
+            chosen={values[setting.name] ?? setting.initial}
+            onChoose={(value) => controller.choose(setting.name, value)}
+            results={results.slice(0, leadingResults)}
+            points={points}
+            runs={done}
+            curveHeight={(isWide ? 128 : 108) / Math.min(results.length, leadingResults)}
           />
         ))}
-        {experiment.settings.length > 0 && (
-          // On a phone, the run itself can be a screen further down.
-          <p aria-hidden="true" className="w-full text-muted @min-[460px]:hidden">
-            {current && current.status !== "running" ? runResultsText({ ...current, goals: [] }) : waitingText}
-          </p>
-        )}
-        {runs[0]?.goals.map(({ title }, i) => (
-          <GoalLine key={i} title={title} isMet={current?.status === "done" ? current.goals[i]?.isMet : undefined} />
+      </div>
+      <ul className="mt-0.5 flex shrink-0 flex-wrap gap-x-5 text-small empty:hidden">
+        {figure.goals.map((title, i) => (
+          <Goal key={i} title={drawn?.goals[i]?.title ?? title} isMet={run?.goals[i]?.isMet} />
         ))}
-      </div>
-      {/* On a tall stage, the runs scroll under the settings. */}
-      <div className="relative overflow-y-auto motion-safe:scroll-smooth" data-scroller="">
-        <ol ref={list}>
-          {shown.map((each, i) => (
-            <RunPanel
-              key={i}
-              experiment={experiment}
-              values={each}
-              run={runs[i]}
-              place={i === 0 ? "first" : i === currentIndex ? "current" : "previous"}
-              peers={histories}
-              isText={isText}
-              waitingText={waitingText}
-              onRetry={retry}
+        {results.slice(leadingResults).map((plan) => (
+          <li key={`result ${plan.index}`} className="w-full truncate text-muted">
+            {resultLabel(plan)}: {run && resultText(plan, run.results[plan.index])}
+          </li>
+        ))}
+      </ul>
+      <hr className="my-1.5 border-line" />
+      <div
+        ref={chartRef}
+        className="relative"
+        style={{ height: preferred, minHeight: preferred * chartHeight.shrinksTo }}
+      >
+        {drawn && (
+          <div className={`h-full ${run ? "" : "opacity-40"}`}>
+            {isText ? (
+              <FigureText
+                sentences={describeRun("", drawn, keys, figure.axis).description.sentences.slice(1)}
+                sweeps={sweeps}
+                results={results}
+              />
+            ) : (
+              <RunChart
+                name={t("experiment>current")}
+                run={drawn}
+                first={settings.length > 0 ? { name: t("runChart>firstRun"), run: first ?? drawn } : undefined}
+                rows={rows}
+                axis={figure.axis}
+                band={figure.band}
+                height={height}
+              />
+            )}
+          </div>
+        )}
+        {problems.length > 0 && (
+          <div className="absolute inset-x-0 bottom-0 max-h-full overflow-y-auto bg-canvas">
+            <ExperimentProblems
+              problems={problems}
+              onRetry={run && state.problems.length === 0 ? undefined : () => controller.retry()}
             />
-          ))}
-        </ol>
-        <div className="px-3 pb-2 empty:hidden">{!isText && <HistoryLegend histories={histories} />}</div>
-        <div className="flex flex-wrap items-center border-t border-line px-1 py-0.5">
-          <Button
-            icon={List}
-            aria-pressed={isText}
-            className="aria-pressed:text-accent"
-            onClick={() => setIsText(!isText)}
-          >
-            {t("history>asText")}
-          </Button>
-          <Button icon={RotateCcw} onClick={() => controller.reset()}>
-            {t("experiment>reset")}
-          </Button>
-          {current?.link && !isSandboxed() && (
-            <a
-              href={siteUrl(`./?view=history#${current.link}`)}
-              target="_blank"
-              rel="noreferrer"
-              className="ml-auto inline-flex min-h-7 items-center gap-1.5 px-2 text-accent hover:underline"
-            >
-              {t("experiment>open")}
-              <ExternalLink size={14} aria-hidden="true" />
-            </a>
-          )}
-        </div>
+          </div>
+        )}
       </div>
+      <FigureFooter controller={controller} run={drawn} sandboxUrl={sandboxUrl} isText={isText} onText={setIsText} />
       <output aria-live="polite" className="sr-only" data-testid="experiment-outcome">
-        {hasChanged && current?.status === "done" && announcementOf(experiment, current)}
+        {tried.length > 1 && run && announcementOf(experiment, results, run)}
       </output>
     </figure>
   )
 }
 
-function GoalLine({ title, isMet }: { readonly title: string; readonly isMet: boolean | undefined }): ReactNode {
-  const Icon = isMet ? CircleCheck : Target
+function Goal({ title, isMet }: { readonly title: string; readonly isMet: boolean | undefined }): ReactNode {
+  const Icon = isMet === undefined ? Circle : isMet ? CircleCheck : CircleX
   return (
-    <p
-      className={`flex w-full gap-1.5 font-medium ${isMet ? "text-ready" : ""}`}
-      data-testid="experiment-goal"
-      data-met={isMet}
-    >
-      <Icon size={16} aria-hidden="true" className="mt-px shrink-0" />
+    <li className={`flex gap-1 ${isMet ? "text-ready" : ""}`} data-testid="experiment-goal" data-met={isMet}>
+      <Icon size={14} aria-hidden="true" className={`mt-px shrink-0 ${isMet === false ? "text-failed" : ""}`} />
       {t("experiment>goal", { title })}
-      <span className="ml-auto min-w-14 text-right">
-        {isMet !== undefined && t(isMet ? "experiment>currentMet" : "experiment>unmet")}
-      </span>
-    </p>
+      <span className="sr-only">{isMet !== undefined && t(isMet ? "experiment>currentMet" : "experiment>unmet")}</span>
+    </li>
   )
 }
-
-const announcementOf = (experiment: Experiment, run: ExperimentRun): string =>
-  `${settingsText(experiment, run.values)}. ${runResultsText(run)}`

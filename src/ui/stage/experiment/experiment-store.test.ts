@@ -1,26 +1,38 @@
-import { describe, expect, test } from "vitest"
+import { beforeEach, describe, expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { defaultTopology } from "../../../world/cluster/topology.ts"
-import type { ExperimentRequest } from "../../../worker/protocol/experiment.ts"
 import type { WorkerResponse } from "../../../worker/protocol/protocol.ts"
-import { failedRun, type ExperimentRun } from "../../../world/experiments/contract.ts"
-import { runKey, type ExperimentServices } from "./experiment-store.ts"
+import {
+  failedRun,
+  figureRunOf,
+  runKey,
+  type ExperimentRequest,
+  type FigureRun,
+} from "../../../worker/protocol/experiment.ts"
+import { tabStorage } from "../../platform/storage.ts"
+import { sweepOf, validChoices } from "./experiment-state.ts"
+import type { ExperimentServices } from "./experiment-store.ts"
 import { controllerOf, solvingValues } from "./staged-controller.ts"
 
 openCatalogue()
+beforeEach(() => {
+  for (const key of tabStorage.keys("")) tabStorage.removeItem(key)
+})
 
 const setting = { name: "n", label: "n", unit: "", control: "slider", values: [1, 2, 3, 4, 5], initial: 1 } as const
-const experiment = { title: "", seconds: 10, settings: [setting] }
+const figure = { axis: { from: 0, until: 10 }, results: [], goals: [], rows: [] }
+const experiment = { title: "", seconds: 10, figure, settings: [setting] }
 
 /** The goal is met if `n` is 3. */
-const runOf = (values: ExperimentRun["values"], status: ExperimentRun["status"] = "done"): ExperimentRun => ({
-  ...failedRun(values, []),
-  status,
+const runOf = (values: FigureRun["values"], seedOffset = 0): FigureRun => ({
+  ...figureRunOf(failedRun(values, []), undefined),
+  status: "done",
+  results: [{ value: 10 + seedOffset }],
   goals: [{ title: "Goal", isMet: values["n"] === 3 }],
 })
 
 /** A controller with an engine that answers only when told to. */
-function open(services: Partial<ExperimentServices> = {}, values = {}) {
+function open(services: Partial<ExperimentServices> = {}, values?: FigureRun["values"]) {
   const sent: ExperimentRequest[] = []
   let listener = (_response: WorkerResponse) => {}
   const engine: ExperimentServices["engine"] = {
@@ -38,7 +50,8 @@ function open(services: Partial<ExperimentServices> = {}, values = {}) {
   }
   const answer = async (request = sent.at(-1)) => {
     if (request?.type === "experiment/read") await respond({ ...request, experiment, topology: defaultTopology })
-    if (request?.type === "experiment/run") await respond({ ...request, run: runOf(request.values), link: "link" })
+    if (request?.type === "experiment/run")
+      await respond({ ...request, run: runOf(request.values, request.seedOffset), link: request.wantsLink && "link" })
   }
   const log = () => sent.map((request) => ("values" in request ? request.values["n"] : request.type.split("/")[1]))
   const state = controller.store.getState
@@ -46,116 +59,105 @@ function open(services: Partial<ExperimentServices> = {}, values = {}) {
   return { controller, respond, answer, sent, log, stop, state, kept }
 }
 
-/** A controller whose first run is done. */
+/** A controller whose first run is done. It is computing the other end of the slider. */
 async function started() {
   const opened = open()
   await opened.answer()
   await opened.answer()
-  opened.sent.length = 0
+  opened.sent.splice(0, 2)
   return opened
 }
 
-test("a drag cancels older runs, ignores their late answers and leaves one run", async () => {
+test("a drag cancels other runs, and ignores their late answers", async () => {
   const { controller, answer, sent, log, state } = await started()
   controller.choose("n", 2)
-  controller.choose("n", 3, true)
-  await answer(sent[0])
-  expect(log()).toEqual([2, "cancel", 3])
-  expect([state().tried, state().runs.size]).toEqual([[{ n: 3 }], 1])
-})
-
-test("neighbouring values run next, and no value runs twice", async () => {
-  const { controller, answer, log } = await started()
   controller.choose("n", 3)
-  for (let i = 0; i < 3; i++) await answer()
-  for (const value of [2, 1, 3]) controller.choose("n", value)
-  expect(log()).toEqual([3, 2, 4])
+  await answer(sent[2])
+  expect([log(), state().runs.size]).toEqual([[5, "cancel", 2, "cancel", 3], 1])
 })
 
-test("the latest two runs are kept until a reset, and a closed figure stops its run", async () => {
-  const { controller, state, stop, log } = await started()
-  for (const value of [2, 3, 4]) controller.choose("n", value)
-  expect(state().tried).toEqual([{ n: 4 }, { n: 3 }])
-  stop()
-  controller.reset()
-  expect([state().values, state().tried, log().at(-1)]).toEqual([{ n: 1 }, [], "cancel"])
+test("the ends run first, then the nearest values, and last the other seeds of the chosen one", async () => {
+  const { answer, log, kept } = await started()
+  for (let i = 0; i < 7; i++) await answer()
+  expect(log()).toEqual([5, 2, 3, 4, 1, 1])
+  expect(kept(1)?.results).toEqual([{ value: 10, range: [10, 12] }])
+})
+
+test("a run in progress goes on if the reader chooses it, or a value that is known", async () => {
+  const { controller, log } = await started()
+  for (const n of [5, 1]) controller.choose("n", n)
+  expect(log()).toEqual([5])
 })
 
 test("the order of the settings does not distinguish runs", () => {
   expect(runKey({ a: 1, b: 2 })).toBe(runKey({ b: 2, a: 1 }))
 })
 
-test.each([
-  [
-    [2, 3, 3],
-    [3, 2],
-  ],
-  [
-    [2, 3, 2],
-    [2, 3],
-  ],
-  [
-    [2, 3, 1],
-    [3, 2],
-  ],
-])("after the choices %j, the runs under the first are %j", async (choices, shown) => {
-  const { controller, state } = await started()
-  for (const n of choices) controller.choose("n", n)
-  expect(state().tried).toEqual(shown.map((n) => ({ n })))
-})
-
-test("a run in progress is shown and not restarted, and a cancelled one runs again before the neighbours", async () => {
-  const { controller, respond, answer, log, kept } = await started()
-  controller.choose("n", 2)
-  await respond({ type: "experiment/run", run: runOf({ n: 2 }, "running") })
-  controller.pointAt("n")
-  expect([kept(2)?.status, log()]).toEqual(["running", [2]])
-  controller.choose("n", 5)
-  await answer()
-  expect(log()).toEqual([2, "cancel", 5, 2])
-})
-
 test("a stopped controller runs nothing until it is started again", async () => {
   const { controller, stop, log } = await started()
   stop()
   controller.choose("n", 2)
-  expect(log()).toEqual([])
+  expect(log()).toEqual([5, "cancel"])
   controller.start()
-  expect(log()).toEqual([2])
+  expect(log()).toEqual([5, "cancel", 2])
 })
 
-test("the first run and the latest 60 are cached", async () => {
-  const { controller, answer, kept } = await started()
-  for (let n = 101; n <= 161; n++) {
-    controller.choose("n", n)
-    await answer()
+test.each([null, "text", { values: null }, { values: { n: 9, gone: 1 }, tried: 3 }])(
+  "the stored choices %j give the first values",
+  (stored) => {
+    expect(validChoices([setting], stored)).toEqual({ values: { n: 1 }, tried: [runKey({ n: 1 })] })
+  },
+)
+
+describe("stored runs", () => {
+  const runs = setting.values.map((n) => ({ ...runOf({ n }), seeds: 3 }))
+  const preview = { experiment, runs, madeFrom: { experiment: "", manifests: {} } }
+
+  function stored(own: Parameters<ReturnType<typeof open>["controller"]["showPreview"]>[0] = preview) {
+    const opened = open()
+    opened.stop()
+    opened.sent.length = 0
+    opened.controller.showPreview(own)
+    opened.controller.start()
+    return opened
   }
-  expect([1, 101, 102].filter((n) => kept(n))).toEqual([1, 102])
-})
 
-describe("a preview", () => {
-  const preview = { experiment, run: runOf({ n: 1 }) }
-
-  test("is shown until the engine has finished the same run, and never after that", async () => {
-    const { controller, respond, answer, kept } = open()
-    controller.showPreview(preview)
+  test("need the engine only for a link", async () => {
+    const { controller, log, answer, kept } = stored()
+    controller.choose("n", 4)
+    expect(log()).toEqual([])
+    controller.requestLink()
     await answer()
-    await respond({ type: "experiment/run", run: runOf({ n: 1 }, "running") })
-    expect(kept(1)).toEqual({ ...preview.run, isPreview: true })
     await answer()
-    controller.showPreview(preview)
-    expect(kept(1)).toEqual({ ...preview.run, link: "link" })
+    expect([log(), kept(4)]).toEqual([["read", 4], { ...runs[3], link: "link" }])
   })
 
-  test.each([
-    ["that is current keeps the reader's choice", experiment, 4, 1],
-    ["that is outdated is dropped with the reader's choice", { ...experiment, seconds: 5 }, 1, 0],
-  ])("%s", async (_, stored, n, count) => {
-    const { controller, answer, log, state } = open()
-    controller.showPreview({ ...preview, experiment: stored })
+  test("of other files are dropped when the engine has its first result", async () => {
+    const { controller, answer, state } = stored()
+    controller.distrustPreview()
+    await answer()
+    expect(state().runs.size).toBe(5)
+    await answer()
+    expect([...state().runs.values()]).toEqual([runOf({ n: 1 })])
+  })
+
+  test("of 0.4.0 are replaced, and the reader's choice stays", async () => {
+    const { controller, answer, log } = stored({ experiment: { ...experiment, seconds: 5 }, runs: runs.slice(0, 1) })
     controller.choose("n", 4)
     await answer()
-    expect([log(), state().runs.size, state().tried.length]).toEqual([["read", n], count, count])
+    expect(log()).toEqual(["read", 4])
+  })
+
+  test("can be limited to the tried values, and no line then crosses an untried one", () => {
+    const { controller, state } = stored()
+    for (const n of [4, 5]) controller.choose("n", n)
+    controller.reset()
+    expect(sweepOf(setting, state(), false)).toHaveLength(5)
+    expect(sweepOf(setting, state(), true).map(({ value, isJoined }) => `${value} ${isJoined}`)).toEqual([
+      "1 false",
+      "4 false",
+      "5 true",
+    ])
   })
 })
 
@@ -166,10 +168,9 @@ test.each([
   ["is sent with the first run only", async () => Uint8Array.of(1), Uint8Array.of(1)],
   ["that fails to load is not needed", offline, undefined],
 ])("a snapshot %s", async (_, loadSnapshot, snapshot) => {
-  const { controller, answer, sent } = open({ loadSnapshot })
+  const { answer, sent } = open({ loadSnapshot })
   await answer()
   await answer()
-  controller.choose("n", 2)
   expect(sent.slice(1)).toMatchObject([{ snapshot }, { snapshot: undefined }])
 })
 
@@ -206,18 +207,18 @@ test.each([refusal, { type: "replaced" }])(
 describe("a figure on the stage", () => {
   test("starts with the saved values, and only a chosen run solves it", async () => {
     const { controller, answer, state, log } = open({}, { n: 2 })
-    for (let i = 0; i < 4; i++) await answer()
-    expect([log(), solvingValues(state())]).toEqual([["read", 2, 1, 3], undefined])
+    for (let i = 0; i < 5; i++) await answer()
+    expect([log(), solvingValues(state())]).toEqual([["read", 2, 1, 5, 3, 4], undefined])
     controller.choose("n", 3)
     expect(solvingValues(state())).toEqual({ n: 3 })
   })
 
-  test("shows several saved values as one run, even after a failed start", async () => {
-    const { controller, respond, answer, state } = open({}, { n: 2, m: 3 })
-    await respond(refusal)
-    controller.retry()
+  test("keeps values that do not pass, and those that were tried, after a reload", async () => {
+    const before = await started()
+    for (const n of [2, 4]) before.controller.choose("n", n)
+    const { answer, state } = open()
     await answer()
-    expect(state().tried).toEqual([{ n: 2, m: 3 }])
+    expect(state()).toMatchObject({ values: { n: 4 }, tried: [1, 2, 4].map((n) => runKey({ n })) })
   })
 
   test("keeps its controller until the next attempt", () => {

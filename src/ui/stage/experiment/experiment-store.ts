@@ -1,63 +1,50 @@
-// The state of one figure: its settings, its runs, and which of them the engine computes next.
+// Keeps a figure's state, and asks the engine for the runs that it lacks.
 import { createStore, type StoreApi } from "zustand"
 import { translateMessage } from "../../../messages/format.ts"
 import type { EngineHandle, WorkerResponse } from "../../../worker/protocol/protocol.ts"
 import type { SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import {
+  curveValues,
+  endValues,
   failedRun,
+  figureRunOf,
+  runKey,
+  withOtherSeed,
   type Experiment,
   type ExperimentPreview,
-  type ExperimentRun,
   type ExperimentSource,
   type SettingValue,
-  type SettingValues,
   type Topology,
 } from "../../../worker/protocol/experiment.ts"
 import { randomId } from "../../platform/random-id.ts"
+import {
+  nextRun,
+  validChoices,
+  type ExperimentState,
+  type KeptRun,
+  type ReaderChoices,
+  type RunOrder,
+} from "./experiment-state.ts"
 
 export interface ExperimentServices {
+  /** It gets no request while stored runs are enough. */
   readonly engine: Pick<EngineHandle, "send" | "listen">
   /** Fetches a manifest that the source lacks. Undefined if there is none. */
   readonly loadFile?: (name: string) => Promise<string | undefined>
   readonly loadSnapshot?: (topology: Topology) => Promise<SnapshotBytes | undefined>
+  readonly memory?: { readonly load: () => unknown; readonly save: (choices: ReaderChoices) => void }
 }
 
-export interface KeptRun extends ExperimentRun {
-  readonly link?: string | undefined
-  /** It was stored by the author, and is shown until this engine has run it. */
-  readonly isPreview?: true
-}
+const runsMax = 400
 
-export interface ExperimentState {
-  readonly experiment: Experiment | undefined
-  /** Why it cannot run at all. */
-  readonly problems: readonly string[]
-  readonly isEngineReady: boolean
-  readonly values: SettingValues
-  /** The settings of the runs that are shown under the first, latest first. */
-  readonly tried: readonly SettingValues[]
-  readonly runs: ReadonlyMap<string, KeptRun>
-}
-
-const triedMax = 2
-const runsMax = 60
-
-export const runKey = (values: SettingValues): string =>
-  JSON.stringify(Object.entries(values).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-
-export const initialValues = (experiment: Experiment | undefined): SettingValues =>
-  Object.fromEntries(experiment?.settings.map(({ name, initial }) => [name, initial]) ?? [])
-
-/** Runs one set of values at a time: the chosen one, the others that are shown, and then the neighbouring ones. */
+/** Runs one set of values at a time, in the order of `nextRun`. */
 export class ExperimentController {
   readonly store: StoreApi<ExperimentState>
   readonly #services: ExperimentServices
   #source: ExperimentSource
   #snapshot: SnapshotBytes | undefined
-  /** The request in progress. Without values, it reads the source. */
-  #job: { readonly id: string; readonly values?: SettingValues } | undefined
-  /** The setting that the reader is likely to change next. */
-  #pointedAt: string | undefined
+  /** The request in progress. Without an order, it reads the source. */
+  #job: { readonly id: string; readonly order?: RunOrder } | undefined
   #isStarted = false
 
   constructor(source: ExperimentSource, services: ExperimentServices) {
@@ -67,6 +54,8 @@ export class ExperimentController {
       experiment: undefined,
       problems: [],
       isEngineReady: false,
+      isSolved: false,
+      wantsLink: false,
       values: {},
       tried: [],
       runs: new Map(),
@@ -85,30 +74,35 @@ export class ExperimentController {
     }
   }
 
-  showPreview({ experiment, run }: ExperimentPreview): void {
+  showPreview({ experiment, runs, madeFrom }: ExperimentPreview): void {
     if (this.store.getState().experiment) return
-    this.store.setState({ experiment, values: initialValues(experiment) })
-    this.#keep({ ...run, isPreview: true })
+    this.#show(experiment, runs)
+    if (!madeFrom) this.distrustPreview()
   }
 
-  /** `isSameGesture` replaces the run of the last change, so that a drag leaves one run behind. */
-  choose(name: string, value: SettingValue, isSameGesture = false): void {
-    const { experiment, values: before, tried } = this.store.getState()
-    const values = { ...before, [name]: value }
-    const dropped = [values, ...(isSameGesture ? [before] : [])].map(runKey)
-    const others = tried.filter((each) => !dropped.includes(runKey(each)))
-    const isFirst = runKey(values) === runKey(initialValues(experiment))
-    this.store.setState({ values, tried: isFirst ? others : [values, ...others].slice(0, triedMax) })
-    this.pointAt(name)
-  }
-
-  pointAt(name: string): void {
-    this.#pointedAt = name
+  /** Has the engine replace the stored runs, because they may be of other files. */
+  distrustPreview(): void {
+    this.store.setState(({ runs }) => ({
+      runs: new Map([...runs].map(([key, run]) => [key, { ...run, isProvisional: true }])),
+    }))
     this.#schedule()
   }
 
+  choose(name: string, value: SettingValue): void {
+    const { values, tried } = this.store.getState()
+    if (values[name] !== value) this.#setChoices({ values: { ...values, [name]: value }, tried: tried.slice(-runsMax) })
+  }
+
   reset(): void {
-    this.store.setState(({ experiment }) => ({ values: initialValues(experiment), tried: [] }))
+    this.#setChoices({ values: {}, tried: this.store.getState().tried })
+  }
+
+  markSolved(): void {
+    this.store.setState({ isSolved: true })
+  }
+
+  requestLink(): void {
+    this.store.setState({ wantsLink: true })
     this.#schedule()
   }
 
@@ -120,33 +114,39 @@ export class ExperimentController {
     this.#schedule()
   }
 
+  #setChoices(requested: ReaderChoices): void {
+    const choices = validChoices(this.store.getState().experiment?.settings ?? [], requested)
+    this.#services.memory?.save(choices)
+    this.store.setState({ ...choices, wantsLink: false })
+    this.#schedule()
+  }
+
+  #show(experiment: Experiment, runs: readonly KeptRun[]): void {
+    const before = this.store.getState()
+    this.store.setState({
+      experiment,
+      ...validChoices(experiment.settings, before.experiment ? before : this.#services.memory?.load()),
+      runs: new Map(runs.map((run) => [runKey(run.values), run])),
+    })
+  }
+
   #schedule(): void {
-    const { isEngineReady, problems } = this.store.getState()
+    const state = this.store.getState()
     const { engine } = this.#services
-    if (!this.#isStarted || problems.length > 0) return
-    const id = randomId()
-    if (!isEngineReady) {
-      if (this.#job) return
+    if (!this.#isStarted || state.problems.length > 0) return
+    const [id, order] = [randomId(), nextRun(state)]
+    if (!state.isEngineReady) {
+      if (this.#job || !order) return
       this.#job = { id }
       return engine.send({ type: "experiment/read", id, source: this.#source })
     }
-    const values = this.#nextValues()
-    if (values && this.#job?.values && runKey(values) === runKey(this.#job.values)) return
+    // A run that is computed ahead gives way only to one for which the reader waits.
+    const isAwaited = order && runKey(order.values) === runKey(state.values) && !order.seedOffset
+    if (this.#job && (!isAwaited || JSON.stringify(order) === JSON.stringify(this.#job.order))) return
     this.#cancel()
-    if (!values) return
-    this.#job = { id, values }
-    engine.send({ type: "experiment/run", id, source: this.#source, values, snapshot: this.#snapshot })
-  }
-
-  #nextValues(): SettingValues | undefined {
-    const { experiment, values, tried, runs } = this.store.getState()
-    const { name = "", values: all = [] } = experiment?.settings.find((each) => each.name === this.#pointedAt) ?? {}
-    const index = all.findIndex((each) => each === values[name])
-    const neighbours = all.filter((_, i) => Math.abs(i - index) === 1).map((value) => ({ ...values, [name]: value }))
-    return [values, initialValues(experiment), ...tried, ...neighbours].find((each) => {
-      const run = runs.get(runKey(each))
-      return !run || run.status === "running" || run.isPreview
-    })
+    if (!order) return
+    this.#job = { id, order }
+    engine.send({ type: "experiment/run", id, source: this.#source, ...order, snapshot: this.#snapshot })
   }
 
   #cancel(): void {
@@ -158,12 +158,11 @@ export class ExperimentController {
     const job = this.#job
     if (!job) return
     if (response.type === "replaced") this.#fail([translateMessage("experiment>stopped")])
-    else if (response.type === "failed" && !job.values) this.#fail([response.message])
+    else if (response.type === "failed" && !job.order) this.#fail([response.message])
     else if (!("id" in response) || response.id !== job.id) return
     else if (response.type === "experiment/run") {
       this.#snapshot = undefined
       this.#keep({ ...response.run, link: response.link })
-      if (response.run.status === "running") return
     } else if (response.type === "experiment/read") await this.#open(response.experiment, response.topology)
     else if (response.type === "experiment/refused") {
       const problems = await this.#loadFiles(response.missingFiles).then(
@@ -178,8 +177,7 @@ export class ExperimentController {
 
   async #open(experiment: Experiment, topology: Topology): Promise<void> {
     // The preview may be of an earlier version of the file.
-    if (JSON.stringify(experiment) !== JSON.stringify(this.store.getState().experiment))
-      this.store.setState({ experiment, values: initialValues(experiment), tried: [], runs: new Map() })
+    if (JSON.stringify(experiment) !== JSON.stringify(this.store.getState().experiment)) this.#show(experiment, [])
     // Without a snapshot, the engine simulates the cluster's first minute.
     this.#snapshot = await this.#services.loadSnapshot?.(topology).catch(() => undefined)
     this.store.setState({ isEngineReady: true })
@@ -193,18 +191,22 @@ export class ExperimentController {
   }
 
   #fail(problems: readonly string[]): void {
-    const values = this.#job?.values
-    if (values) this.#keep(failedRun(values, problems))
-    else this.store.setState({ problems })
+    const order = this.#job?.order
+    if (order) this.#keep(figureRunOf(failedRun(order.values, problems), undefined))
+    else this.store.setState({ problems, wantsLink: false })
   }
 
   #keep(run: KeptRun): void {
-    const { experiment, tried, runs: before } = this.store.getState()
+    const { experiment, values, runs: before, wantsLink } = this.store.getState()
+    const { settings = [] } = experiment ?? {}
+    const order = this.#job?.order
     const key = runKey(run.values)
-    if (run.status === "running" && before.get(key)?.isPreview) return
-    const runs = new Map(before).set(key, run)
-    const shown = [initialValues(experiment), ...tried].map(runKey)
-    for (const old of [...runs.keys()].slice(0, -runsMax)) if (!shown.includes(old)) runs.delete(old)
-    this.store.setState({ runs })
+    const runs = new Map([...before].filter(([, each]) => !each.isProvisional))
+    const known = runs.get(key)
+    if (known && order?.seedOffset) runs.set(key, withOtherSeed(known, run))
+    else runs.set(key, known && order?.wantsLink ? { ...known, link: run.link } : run)
+    const needed = new Set([values, ...endValues(settings), ...curveValues(settings, values)].map(runKey))
+    for (const old of [...runs.keys()].slice(0, -runsMax)) if (!needed.has(old)) runs.delete(old)
+    this.store.setState({ runs, wantsLink: wantsLink && !order?.wantsLink })
   }
 }

@@ -1,102 +1,129 @@
-import { useId, useRef, type ReactNode } from "react"
-import { measureText } from "../../../messages/history-text.ts"
-import type { Setting, SettingLine, SettingValue } from "../../../worker/protocol/experiment.ts"
-import type { ExperimentController } from "./experiment-store.ts"
+import { useId, useRef, type MouseEvent, type PointerEvent, type ReactNode } from "react"
+import type { FigureRun, Setting, SettingValue } from "../../../worker/protocol/experiment.ts"
+import { useSize } from "../../widgets/use-size.ts"
+import { settingValueText, type RankedResult } from "./finding.ts"
+import { ResultCurve } from "./result-curve.tsx"
+import { sliderTicks, sweepAxis, type SweepAxis, type SweepPoint } from "./sweep-axis.ts"
 
-interface Props {
+interface ControlProps {
   readonly setting: Setting
-  readonly value: SettingValue
-  readonly controller: ExperimentController
+  readonly chosen: SettingValue
+  readonly onChoose: (value: SettingValue) => void
 }
 
-/** Key presses closer together than this count as one change. */
-const gestureMillis = 700
+interface Props extends ControlProps {
+  readonly results: readonly RankedResult[]
+  readonly points: readonly SweepPoint[]
+  readonly runs: readonly FigureRun[]
+  readonly curveHeight: number
+}
 
-export function SettingControl({ lines, ...props }: Props & { readonly lines: readonly SettingLine[] }): ReactNode {
-  const { setting, controller } = props
-  const line = lines.findLast(({ settings }) => settings.includes(setting.name))
+/** A finger that has moved less than this sideways may be scrolling the page. */
+const dragPixelsMin = 8
+
+/** A setting's control, under the result of each of its values. The curves can be dragged too. */
+export function SettingControl({ results, points, runs, curveHeight, ...control }: Props): ReactNode {
+  const { setting, chosen, onChoose } = control
+  const [width, ref] = useSize("clientWidth")
+  const axis = sweepAxis(setting, width)
+  const pressedAt = useRef(0)
+  const chooseAt = ({ clientX, currentTarget }: MouseEvent): void =>
+    onChoose(axis.valueAt(clientX - currentTarget.getBoundingClientRect().left))
+  const press = ({ clientX, currentTarget, pointerId }: PointerEvent): void => {
+    pressedAt.current = clientX
+    currentTarget.setPointerCapture(pointerId)
+  }
+  const drag = (event: PointerEvent): void => {
+    const isPressed = event.currentTarget.hasPointerCapture(event.pointerId)
+    if (!isPressed || Math.abs(event.clientX - pressedAt.current) < dragPixelsMin) return
+    pressedAt.current = Infinity
+    chooseAt(event)
+  }
   return (
-    <div
-      className="flex min-w-0 flex-[1_1_200px] flex-wrap content-start items-center gap-x-6 gap-y-1"
-      onPointerEnter={() => controller.pointAt(setting.name)}
-    >
-      <div className="min-w-0 flex-[1_1_240px]">
-        {setting.control === "slider" ? <Slider {...props} /> : <Choices {...props} />}
+    <div ref={ref} className="history min-w-0" dir="ltr">
+      <div
+        aria-hidden="true"
+        className="cursor-pointer touch-pan-y"
+        onClick={chooseAt}
+        onPointerDown={press}
+        onPointerMove={drag}
+      >
+        {results.map((plan) => (
+          <ResultCurve key={plan.index} {...{ plan, setting, chosen, points, runs, axis }} height={curveHeight} />
+        ))}
       </div>
-      {line && (
-        <code
-          translate="no"
-          data-testid="setting-line"
-          className="min-w-0 flex-[1_1_240px] leading-4 wrap-anywhere text-muted"
-        >
-          {line.parent}
-          <span className={`block ${line.parent && "pl-[2ch]"}`}>
-            <mark className="rounded-sm bg-accent/12 px-0.5 text-text">{line.text}</mark>
-          </span>
-        </code>
-      )}
+      {setting.control === "slider" ? <Slider {...control} axis={axis} /> : <Choices {...control} />}
     </div>
   )
 }
 
-function Slider({ setting: { name, label, unit, values }, value, controller }: Props): ReactNode {
+function Slider({ setting, chosen, onChoose, axis }: ControlProps & { readonly axis: SweepAxis }): ReactNode {
   const id = useId()
-  const gesture = useRef({ isDragging: false, changedAt: -Infinity })
+  const { label, values } = setting
   const [min = 0, second = 1] = values.map(Number)
   const step = Number((second - min).toPrecision(10))
-  const change = (position: number, now: number): void => {
-    const { isDragging, changedAt } = gesture.current
-    const isSameGesture = isDragging ? changedAt > 0 : now - changedAt < gestureMillis
-    gesture.current.changedAt = now
-    controller.choose(name, values[Math.round((position - min) / step)] ?? value, isSameGesture)
-  }
   return (
     <>
-      <div className="flex justify-between gap-2">
-        <label htmlFor={id} className="font-medium">
-          {label}
-        </label>
-        <span aria-hidden="true" className="font-semibold text-accent tabular-nums">
-          {measureText(value, unit)}
-        </span>
-      </div>
       <input
         id={id}
         type="range"
         min={min}
         max={Number(values.at(-1))}
         step={step}
-        value={Number(value)}
-        aria-valuetext={measureText(value, unit)}
-        className="block h-6 w-full cursor-pointer rounded-full accent-accent -outline-offset-2"
-        onPointerDown={() => (gesture.current = { isDragging: true, changedAt: -Infinity })}
-        onKeyDown={() => (gesture.current.isDragging = false)}
-        onChange={({ currentTarget, timeStamp }) => change(currentTarget.valueAsNumber, timeStamp)}
+        value={Number(chosen)}
+        aria-valuetext={settingValueText(setting, chosen)}
+        className="setting-slider"
+        style={{ marginLeft: axis.left, width: `calc(100% - ${axis.left}px)` }}
+        onChange={({ currentTarget }) =>
+          onChoose(values[Math.round((currentTarget.valueAsNumber - min) / step)] ?? chosen)
+        }
       />
+      <svg aria-hidden="true" width="100%" height={11} className="run-note" textAnchor="middle">
+        {sliderTicks(setting, axis).map((value) => (
+          <text key={String(value)} x={axis.x(value)} y={8}>
+            {value}
+          </text>
+        ))}
+      </svg>
+      <p
+        className="flex justify-center gap-1.5 text-body font-semibold whitespace-nowrap"
+        style={{ marginLeft: axis.left }}
+      >
+        <label htmlFor={id} className="truncate" title={label}>
+          {label}
+        </label>
+        <span aria-hidden="true" className="text-accent tabular-nums">
+          {settingValueText(setting, chosen)}
+        </span>
+      </p>
     </>
   )
 }
 
-function Choices({ setting: { name, label, unit, values }, value, controller }: Props): ReactNode {
-  const group = useId()
+function Choices({ setting, chosen, onChoose }: ControlProps): ReactNode {
+  const id = useId()
   return (
-    <fieldset className="flex flex-wrap gap-1">
-      <legend className="mb-1 font-medium">{label}</legend>
-      {values.map((choice) => (
-        <label
-          key={String(choice)}
-          className="flex min-h-7 cursor-pointer items-center gap-1.5 rounded-card border border-line bg-canvas px-2 wrap-anywhere has-checked:border-accent"
-        >
-          <input
-            type="radio"
-            name={group}
-            checked={choice === value}
-            className="accent-accent"
-            onChange={() => controller.choose(name, choice)}
-          />
-          {measureText(choice, unit)}
-        </label>
-      ))}
-    </fieldset>
+    <div role="radiogroup" aria-labelledby={id} className="text-center text-body">
+      <div className="grid auto-cols-fr grid-flow-col">
+        {setting.values.map((choice) => (
+          <label
+            key={String(choice)}
+            className="relative mx-px grid min-h-8 place-items-center rounded-card border border-line-strong px-0.5 text-text wrap-anywhere forced-color-adjust-none hover:bg-hover has-checked:border-accent has-checked:bg-accent! has-checked:text-on-accent"
+          >
+            <input
+              type="radio"
+              name={id}
+              checked={choice === chosen}
+              className="absolute inset-0 size-full cursor-pointer appearance-none rounded-card outline-offset-2"
+              onChange={() => onChoose(choice)}
+            />
+            {settingValueText(setting, choice)}
+          </label>
+        ))}
+      </div>
+      <p id={id} className="mt-0.5 font-semibold">
+        {setting.label}
+      </p>
+    </div>
   )
 }

@@ -1,6 +1,8 @@
-import { meetsGoals, type ExperimentSource } from "../../../worker/protocol/experiment.ts"
+import { meetsGoals, runKey, textFingerprint, type ExperimentSource } from "../../../worker/protocol/experiment.ts"
+import { tabStorage } from "../../platform/storage.ts"
 import type { StagedExperiment } from "../../view-state/staged-experiment.ts"
-import { ExperimentController, runKey, type ExperimentServices, type ExperimentState } from "./experiment-store.ts"
+import type { ExperimentState } from "./experiment-state.ts"
+import { ExperimentController, type ExperimentServices } from "./experiment-store.ts"
 
 const controllers = new WeakMap<
   ExperimentSource,
@@ -9,22 +11,25 @@ const controllers = new WeakMap<
 
 /** The controller outlasts its figure, which a look at the diagram or a change of layout unmounts. */
 export function controllerOf(
-  { source, attempt = 0, values = {} }: StagedExperiment,
+  { source, attempt = 0, values }: StagedExperiment,
   services: ExperimentServices,
 ): ExperimentController {
   const known = controllers.get(source)
   if (known?.attempt === attempt) return known.controller
-  const controller = new ExperimentController(source, services)
-  controllers.set(source, { attempt, controller })
-  const unsubscribe = controller.store.subscribe(({ experiment }) => {
-    if (!experiment) return
-    unsubscribe()
-    for (const [name, value] of Object.entries(values)) controller.choose(name, value, true)
+  const key = `experiment/${textFingerprint(JSON.stringify(source))}/${attempt}`
+  const controller = new ExperimentController(source, {
+    ...services,
+    memory: {
+      load: () => tabStorage.getJson(key) ?? { values },
+      save: (choices) => void tabStorage.setItem(key, JSON.stringify(choices)),
+    },
   })
+  if (values) controller.markSolved()
+  controllers.set(source, { attempt, controller })
   return controller
 }
 
-/** Only the run of the chosen values counts, although neighbouring ones are simulated too. */
+/** Only the run of the chosen values counts, although others are simulated too. */
 export function solvingValues({ values, runs }: ExperimentState): ExperimentState["values"] | undefined {
   const run = runs.get(runKey(values))
   return run && meetsGoals(run) ? values : undefined

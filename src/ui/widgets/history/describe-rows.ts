@@ -11,7 +11,6 @@ export interface HistoryWords {
   readonly timeText: (at: number) => string
 }
 
-const sentencesMax = 5
 const statesMax = 4
 const changesMax = 6
 const plotSamples = 120
@@ -21,6 +20,7 @@ export function describeRows(
   window: Interval,
   rows: readonly RowReading[],
   words: HistoryWords,
+  sentencesMax = 5,
 ): FigureDescription {
   const { t, timeText } = words
   const changed = rows.filter((row) => distinctStates(row).length > 1 || row.events.length > 0)
@@ -35,7 +35,7 @@ export function describeRows(
       t("range", { name, from: timeText(window.from), until: timeText(window.until) }),
       ...described
         .slice(0, sentencesMax)
-        .map((row) => t("history>sentence", { name: row.name, text: storyOf(row, window, words) })),
+        .map((row) => t("history>sentence", { name: row.name, text: row.summary ?? storyOf(row, window, words) })),
       ...(others > 0 ? [t("history>others", { count: others })] : []),
       ...(unchanged > 0 ? [t("history>unchanged", { count: unchanged })] : []),
     ],

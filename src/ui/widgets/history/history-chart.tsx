@@ -3,8 +3,8 @@ import { useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
 import type { HistoryChartProps } from "./chart-props.ts"
 import { PlotRow, RequestTicks, RetriesRow, StackRow } from "./count-rows.tsx"
-import { HistoryReader, type RowBox } from "./history-reader.tsx"
-import { fitLabel, placeActionLabels, type ActionLabel } from "./labels.ts"
+import { HistoryReader } from "./history-reader.tsx"
+import { fitLabel, placeActionLabels } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
 import { settledCounts } from "./request-ticks.ts"
 import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
@@ -12,8 +12,9 @@ import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
 import { TimeAxis } from "./time-axis.tsx"
 import { useTimePointer } from "./use-time-pointer.ts"
 import { useSize } from "../use-size.ts"
-
-const actionRowHeight = 16
+import type { RowBox } from "../figure/row-cursor.tsx"
+import { ActionLine, actionRowHeight } from "./action-line.tsx"
+import { Hatching } from "./state-bar.tsx"
 
 /** Draws a history on one time axis, as wide as its container. */
 export function HistoryChart(props: HistoryChartProps): ReactNode {
@@ -92,34 +93,6 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
       <TimeAxis scale={scale} origin={origin} timeText={props.timeText} />
       <HistoryReader {...props} scale={scale} boxOf={boxOf} />
     </div>
-  )
-}
-
-export const Hatching = ({ id }: { readonly id: string }): ReactNode => (
-  <pattern id={id} width={6} height={6} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
-    <rect width={1.5} height={6} className="fill-failed/40" />
-  </pattern>
-)
-
-function ActionLine({
-  action,
-  top,
-  bottom,
-}: {
-  readonly action: ActionLabel
-  readonly top: number
-  readonly bottom: number
-}): ReactNode {
-  const { x, text, fullText, row, isLeftOfLine } = action
-  const y = top - actionRowHeight * (row + 1)
-  return (
-    <g>
-      <title>{fullText}</title>
-      <path d={`M${Math.floor(x) - 0.5} ${y}V${bottom}`} className="stroke-text" />
-      <text x={isLeftOfLine ? x - 5 : x + 4} y={y + 10} textAnchor={isLeftOfLine ? "end" : "start"} fontWeight={500}>
-        {text}
-      </text>
-    </g>
   )
 }
 

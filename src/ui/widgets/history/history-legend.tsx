@@ -8,9 +8,8 @@ import {
   type MarkType,
   type StateSpan,
 } from "../../../worker/protocol/history.ts"
-import { Hatching } from "./history-chart.tsx"
 import { MarkGlyph } from "./mark-glyph.tsx"
-import { StateBar } from "./state-bar.tsx"
+import { Hatching, StateBar } from "./state-bar.tsx"
 import { historyTimeText } from "./time-axis.tsx"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>

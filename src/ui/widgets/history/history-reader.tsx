@@ -1,9 +1,9 @@
-import { useEffect, useEffectEvent, useMemo, useRef, type ReactNode } from "react"
+import { useEffect, useEffectEvent, useMemo, type ReactNode } from "react"
 import { translateMessage } from "../../../messages/format.ts"
 import type { HistoryMark, Lane } from "../../../worker/protocol/history.ts"
 import type { Cursor } from "../figure/cursor.ts"
 import { FigureReader } from "../figure/figure-reader.tsx"
-import { ReadoutBox, type Anchor } from "../figure/readout-box.tsx"
+import { RowCursor, type RowBox } from "../figure/row-cursor.tsx"
 import { figureText as t } from "../figure/text.ts"
 import { describeRows } from "./describe-rows.ts"
 import type { HistoryChartProps } from "./chart-props.ts"
@@ -12,12 +12,6 @@ import { historyRows } from "./rows.ts"
 import type { TimeScale } from "./scale.ts"
 import { historyTimeText } from "./time-axis.tsx"
 import { zoomAround } from "./use-time-pointer.ts"
-
-/** The place of a row in the chart. */
-export interface RowBox {
-  readonly top: number
-  readonly height: number
-}
 
 interface Props extends HistoryChartProps {
   readonly scale: TimeScale
@@ -59,25 +53,20 @@ export function HistoryReader(props: Props): ReactNode {
           .join(". ")
       }
       drawAt={(cursor) => (
-        <RowCursor
-          x={scale.x(cursor.at)}
-          box={boxOf(cursor.row)}
-          time={timeOf(cursor)}
-          hint={
-            markAt(cursor)
-              ? t("enter>why")
-              : onTime && t(cursor.at > (playhead ?? cursor.at) ? "enter>forward" : "enter>rewind")
-          }
-          lane={rowOf(cursor).lane}
-          onHover={onHover}
-        >
-          <p className="font-medium">{rowOf(cursor).name}</p>
-          {linesAt(cursor).map((line, i) => (
-            <p key={i} className="wrap-anywhere">
-              {line}
-            </p>
-          ))}
-        </RowCursor>
+        <>
+          <RowCursor
+            x={scale.x(cursor.at)}
+            box={boxOf(cursor.row)}
+            time={timeOf(cursor)}
+            hint={
+              markAt(cursor)
+                ? t("enter>why")
+                : onTime && t(cursor.at > (playhead ?? cursor.at) ? "enter>forward" : "enter>rewind")
+            }
+            lines={[rowOf(cursor).name, ...linesAt(cursor)]}
+          />
+          <Hovered lane={rowOf(cursor).lane} onHover={onHover} />
+        </>
       )}
       onEnter={onTime || onMark ? enter : undefined}
       enterText={onTime && t("enter>rewind")}
@@ -86,32 +75,15 @@ export function HistoryReader(props: Props): ReactNode {
   )
 }
 
-interface RowCursorProps extends Pick<HistoryChartProps, "onHover"> {
-  readonly x: number
-  readonly box: RowBox
-  readonly time: string
-  readonly hint: string | undefined
-  readonly lane: Lane | undefined
-  readonly children: ReactNode
-}
-
-function RowCursor({ x, box, time, hint, lane, onHover, children }: RowCursorProps): ReactNode {
-  const line = useRef<HTMLDivElement>(null)
+/** The lane under the keyboard's cursor counts as hovered. */
+function Hovered({
+  lane,
+  onHover,
+}: Pick<HistoryChartProps, "onHover"> & { readonly lane: Lane | undefined }): ReactNode {
   const hover = useEffectEvent((isOver: boolean): void => onHover?.(isOver ? lane : undefined))
   useEffect(() => {
     hover(true)
     return () => hover(false)
   }, [lane?.key])
-  useEffect(() => {
-    line.current?.scrollIntoView({ block: "nearest" })
-  }, [box.top])
-  const anchor = (): Anchor | undefined => line.current?.getBoundingClientRect()
-  return (
-    <>
-      <div ref={line} className="absolute -ml-px w-0.5 scroll-my-8 bg-accent" style={{ ...box, left: x }} />
-      <ReadoutBox anchor={anchor} time={time} hint={hint}>
-        {children}
-      </ReadoutBox>
-    </>
-  )
+  return null
 }

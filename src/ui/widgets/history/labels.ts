@@ -36,7 +36,10 @@ const markRadius = 5
 const padding = 5
 
 /** A mark that would cover one of another type moves just to the right of it. Of crowded ones, some still overlap. */
-export function markPositions(marks: readonly HistoryMark[], x: (at: number) => number): readonly number[] {
+export function markPositions(
+  marks: readonly Pick<HistoryMark, "at" | "type">[],
+  x: (at: number) => number,
+): readonly number[] {
   const pitch = 2 * markRadius + 2
   let last: { readonly x: number; readonly type: MarkType } | undefined
   return marks.map(({ at, type }) => {

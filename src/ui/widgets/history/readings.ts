@@ -35,11 +35,19 @@ export interface RowReading extends CursorRow {
   readonly name: string
   readonly states: readonly RowState[]
   readonly events: readonly RowEvent[]
+  /** Its pattern in a phrase, where a list of its states would hide that. */
+  readonly summary?: string
   readonly lane?: Lane
   readonly plot?: HistoryPlot
 }
 
-type Content = Omit<RowReading, "key" | "times">
+export type RowContent = Omit<RowReading, "key" | "times">
+
+/** The cursor stops at both ends, and wherever the row changes. */
+export function readingOf(key: string, content: RowContent, { from, until }: Interval): RowReading {
+  const times = [...content.states, ...content.events].map(({ at }) => at)
+  return { ...content, key, times: [...new Set([from, ...times, until])].toSorted((a, b) => a - b) }
+}
 
 /** The rows that are drawn, from top to bottom. A heading or a delay is read with its lane. */
 export function historyReadings(
@@ -49,10 +57,7 @@ export function historyReadings(
   isCompact: boolean,
 ): readonly RowReading[] {
   const actions = history.actions.map((action) => ({ at: action.at, text: historyActionText(action) }))
-  const reading = (key: string, content: Content): RowReading => {
-    const times = [...content.states, ...content.events].map(({ at }) => at)
-    return { ...content, key, times: [...new Set([history.from, ...times, history.until])].toSorted((a, b) => a - b) }
-  }
+  const reading = (key: string, content: RowContent): RowReading => readingOf(key, content, history)
   return [
     ...(actions.length > 0 ? [reading("actions", { name: t("history>actions"), states: [], events: actions })] : []),
     ...rows.flatMap((row) => {
@@ -62,7 +67,12 @@ export function historyReadings(
   ]
 }
 
-function contentOf(t: FigureText, history: ClusterHistory, row: HistoryRow, isCompact: boolean): Content | undefined {
+function contentOf(
+  t: FigureText,
+  history: ClusterHistory,
+  row: HistoryRow,
+  isCompact: boolean,
+): RowContent | undefined {
   switch (row.type) {
     case "traffic": {
       const { name, waitingSince } = row.traffic
@@ -119,7 +129,7 @@ function contentOf(t: FigureText, history: ClusterHistory, row: HistoryRow, isCo
   }
 }
 
-function laneContent(t: FigureText, history: ClusterHistory, lane: Lane, isCompact: boolean): Content {
+function laneContent(t: FigureText, history: ClusterHistory, lane: Lane, isCompact: boolean): RowContent {
   const spans = lane.spans.map(({ from, until, state, version, node, detail }) => {
     // The length of a state that still holds would change with every frame, and be spoken again each time.
     const lasting = until < history.until ? t("history>lasting", { state, time: secondsText(until - from) }) : state
@@ -151,7 +161,7 @@ function laneContent(t: FigureText, history: ClusterHistory, lane: Lane, isCompa
 type TextSpan = Interval & Omit<RowState, "at">
 
 /** Fills the time between the spans with `otherwise`. */
-function statesOf(window: Interval, spans: readonly TextSpan[], otherwise: string): readonly RowState[] {
+export function statesOf(window: Interval, spans: readonly TextSpan[], otherwise: string): readonly RowState[] {
   const states: RowState[] = []
   let end = window.from
   for (const { from, until, text, detail } of spans) {

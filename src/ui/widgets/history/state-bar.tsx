@@ -27,3 +27,9 @@ export function StateBar({ look, state, children, ...box }: Props): ReactNode {
     </>
   )
 }
+
+export const Hatching = ({ id }: { readonly id: string }): ReactNode => (
+  <pattern id={id} width={6} height={6} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+    <rect width={1.5} height={6} className="fill-failed/40" />
+  </pattern>
+)

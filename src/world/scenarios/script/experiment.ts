@@ -1,29 +1,42 @@
 // The field `experiment` of a scenario: the settings that a reader can change, and what is measured.
-import { duration, text } from "../../../core/base/shape/scalars.ts"
+import { duration } from "../../../core/base/shape/scalars.ts"
 import { described, dictionary, list, scalar, type Problem, type Shaped } from "../../../core/base/shape/shape.ts"
 import { optional, record } from "../../../core/base/shape/record.ts"
+import {
+  bandShape,
+  labelShape,
+  numberShape,
+  plotShape,
+  readoutShape,
+  rowShape,
+  unitField,
+  valueKeys,
+  windowShape,
+} from "./figure.ts"
 
-export const experimentLimits = { settings: 4, choices: 8, steps: 1_000, measures: 4, minutes: 15, nodes: 10 } as const
+export const experimentLimits = {
+  settings: 4,
+  choices: 8,
+  steps: 1_000,
+  measures: 4,
+  rows: 5,
+  throttlingSeconds: 5,
+  minutes: 15,
+  nodes: 10,
+} as const
 
 export type SettingValue = string | number | boolean
 export type SettingValues = Readonly<Record<string, SettingValue>>
 
-const numberShape = scalar<number, number>(
-  { type: "number" },
-  (value) => (typeof value === "number" && Number.isFinite(value) ? value : undefined),
-  "a number",
-)
 const valueShape = scalar<SettingValue, SettingValue>(
   { type: ["string", "number", "boolean"] },
   (value) => (typeof value !== "object" && /^.{1,200}$/.test(String(value)) ? value : undefined),
   "a number, true, false or one line of at most 200 characters",
 )
-const label = text({ max: 60 })
-const unit = optional(described("Shown after the value, such as `s` or `Mi`", text({ max: 20 })))
 
 export const settingShape = record(
   {
-    label: optional(described("What the reader sees. Default: the setting's name", label)),
+    label: optional(described("What the reader sees. Default: the setting's name", labelShape)),
     value: optional(described("The value of the first run. Default: `min`, or the first choice", valueShape)),
     min: optional(described("The lowest value of a slider. Default: 0", numberShape)),
     max: optional(described("The highest value of a slider", numberShape)),
@@ -34,29 +47,13 @@ export const settingShape = record(
         list(valueShape, { min: 2, max: experimentLimits.choices }),
       ),
     ),
-    unit,
+    labels: optional(
+      described("A text for each choice, such as `{false: No probe}`", dictionary(labelShape, valueKeys)),
+    ),
+    unit: unitField,
   },
   { one: ["max", "choices"] },
 )
-
-const measureFields = { label: described("What the reader sees", label), unit }
-const expression = text({ max: 2_000 })
-
-const readoutShape = record(
-  {
-    ...measureFields,
-    value: optional(described("An expression, whose value at the end is shown", expression)),
-    max: optional(described("An expression, whose highest value is shown", expression)),
-    min: optional(described("An expression, whose lowest value is shown", expression)),
-    while: optional(described("A condition. The readout is the total time for which it is true", expression)),
-  },
-  { one: ["value", "max", "min", "while"] },
-)
-
-const plotShape = record({
-  ...measureFields,
-  value: described("An expression. A number is drawn as a line, and any other value as labelled spans", expression),
-})
 
 const settingNames = { name: /^[a-z][A-Za-z0-9]{0,39}$/, max: experimentLimits.settings }
 
@@ -66,10 +63,16 @@ export const experimentShape = record({
   solution: optional(
     described("Values that meet the goals, for `experiment check`", dictionary(valueShape, settingNames)),
   ),
-  readouts: optional(
-    described("The results that are shown above each run", list(readoutShape, { max: experimentLimits.measures })),
+  readouts: optional(described("The results of a run", list(readoutShape, { max: experimentLimits.measures }))),
+  rows: optional(described("What is drawn of a run", list(rowShape, { min: 1, max: experimentLimits.rows }))),
+  plots: optional(
+    described(
+      "Without `rows`: plots to add to the automatic rows",
+      list(plotShape, { max: experimentLimits.measures }),
+    ),
   ),
-  plots: optional(described("Values that are drawn over time", list(plotShape, { max: experimentLimits.measures }))),
+  window: optional(described("The time that is drawn: `from`, `until` or both. Default: the whole run", windowShape)),
+  band: optional(described("A time to highlight, such as a deadline: `label`, `from` and `until`", bandShape)),
 })
 
 export type ExperimentSpec = Shaped<typeof experimentShape>
@@ -82,6 +85,8 @@ export interface Setting {
   /** Every value that it can have, in order. */
   readonly values: readonly SettingValue[]
   readonly initial: SettingValue
+  /** The texts of choices, by their values. */
+  readonly labels?: Readonly<Record<string, string>>
 }
 
 export function readSettings(spec: ExperimentSpec): {
@@ -94,7 +99,7 @@ export function readSettings(spec: ExperimentSpec): {
       problems.push({ path: `experiment.settings.${name}.${field}`, message })
       return []
     }
-    const { min = 0, max = min + 1, step = 1, choices } = setting
+    const { min = 0, max = min + 1, step = 1, choices, labels } = setting
     const steps = Math.floor(rounded((max - min) / step))
     if (step <= 0) return refuse("step", "must be greater than 0")
     if (steps < 1) return refuse("max", "must be at least one step greater than min")
@@ -103,6 +108,8 @@ export function readSettings(spec: ExperimentSpec): {
     const values = choices ?? Array.from({ length: steps + 1 }, (_, i) => rounded(min + i * step))
     if (new Set(values.map(String)).size < values.length)
       return refuse(choices ? "choices" : "step", "gives the same value twice")
+    const unknown = Object.keys(labels ?? {}).find((key) => !choices?.map(String).includes(key))
+    if (unknown !== undefined) return refuse("labels", `${unknown} is not one of its choices`)
     const initial = setting.value ?? values[0] ?? min
     const read: Setting = {
       name,
@@ -111,6 +118,7 @@ export function readSettings(spec: ExperimentSpec): {
       control: choices ? "choices" : "slider",
       values,
       initial,
+      ...(labels && { labels }),
     }
     return values.includes(initial) ? [read] : refuse("value", `must be ${allowedValues(read)}`)
   })

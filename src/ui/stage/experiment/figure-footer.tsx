@@ -1,0 +1,84 @@
+import { ExternalLink, List, RotateCcw } from "lucide-react"
+import type { ReactNode } from "react"
+import { useStore } from "zustand"
+import { translateMessage as t } from "../../../messages/format.ts"
+import { runKey } from "../../../worker/protocol/experiment.ts"
+import { Button } from "../../widgets/button.tsx"
+import type { ExperimentState, KeptRun } from "./experiment-state.ts"
+import type { ExperimentController } from "./experiment-store.ts"
+
+interface Props {
+  readonly controller: ExperimentController
+  readonly run: KeptRun | undefined
+  readonly sandboxUrl: string | undefined
+  readonly isText: boolean
+  readonly onText: (isText: boolean) => void
+}
+
+/** A line is shown inside its parent field if both fit on a phone. */
+const yamlLengthMax = 34
+
+const linkOf = ({ runs, values }: ExperimentState): string | undefined => runs.get(runKey(values))?.link
+
+/** A link needs a run of the engine. If that takes so long that the browser blocks the tab, a second click opens it. */
+function openInSandbox(controller: ExperimentController, sandboxUrl: string): void {
+  const openIfKnown = (): boolean => {
+    const link = linkOf(controller.store.getState())
+    if (link) open(`${sandboxUrl}?view=history#${link}`, "_blank", "noopener,noreferrer")
+    return link !== undefined
+  }
+  const { values, wantsLink } = controller.store.getState()
+  if (wantsLink || openIfKnown()) return
+  controller.requestLink()
+  const unsubscribe = controller.store.subscribe((state) => {
+    if (state.wantsLink) return
+    unsubscribe()
+    if (runKey(state.values) === runKey(values)) openIfKnown()
+  })
+}
+
+/** One quiet line: the YAML that the settings change, the text alternative, and the way into the sandbox. */
+export function FigureFooter({ controller, run, sandboxUrl, isText, onText }: Props): ReactNode {
+  const wantsLink = useStore(controller.store, (state) => state.wantsLink)
+  const { values = {}, lines = [] } = run ?? {}
+  const changed = new Set(
+    Object.keys(values).flatMap((name) => lines.findLast(({ settings }) => settings.includes(name)) ?? []),
+  )
+  const yaml = [...changed]
+    .map(({ parent, text }) =>
+      changed.size === 1 && /^\w+:$/.test(parent) && (parent + text).length <= yamlLengthMax
+        ? `${parent} {${text}}`
+        : text,
+    )
+    .join(" · ")
+  const label = (text: string): ReactNode => <span className="@max-[600px]:sr-only">{text}</span>
+  return (
+    <div className="-mr-2 flex h-7 shrink-0 items-center whitespace-nowrap">
+      <code translate="no" title={yaml} data-testid="setting-line" className="mr-auto truncate text-tiny text-muted">
+        {wantsLink ? t("experiment>loading") : yaml}
+      </code>
+      <Button
+        icon={List}
+        title={t("history>asText")}
+        aria-pressed={isText}
+        className="aria-pressed:text-accent"
+        onClick={() => onText(!isText)}
+      >
+        {label(t("history>asText"))}
+      </Button>
+      <Button icon={RotateCcw} title={t("experiment>reset")} onClick={() => controller.reset()}>
+        {label(t("experiment>reset"))}
+      </Button>
+      {sandboxUrl !== undefined && (
+        <Button
+          icon={ExternalLink}
+          title={t("experiment>open")}
+          aria-busy={wantsLink}
+          onClick={() => openInSandbox(controller, sandboxUrl)}
+        >
+          {label(t("experiment>open"))}
+        </Button>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,165 @@
+import type { ReactNode } from "react"
+import { translateMessage as t } from "../../../messages/format.ts"
+import { meetsGoals, type FigureRun, type Setting, type SettingValue } from "../../../worker/protocol/experiment.ts"
+import { fitLabel, labelWidth } from "../../widgets/history/labels.ts"
+import { roundRange, verticalScale } from "../../widgets/run-chart/amounts.ts"
+import { ValueAxis } from "../../widgets/run-chart/plot-row.tsx"
+import { goalText, resultLabel, resultText, type RankedResult } from "./finding.ts"
+import type { SweepAxis, SweepPoint } from "./sweep-axis.ts"
+
+interface Props {
+  readonly plan: RankedResult
+  readonly setting: Setting
+  readonly chosen: SettingValue
+  readonly points: readonly SweepPoint[]
+  /** Every known run. They decide the scale. */
+  readonly runs: readonly FigureRun[]
+  readonly axis: SweepAxis
+  readonly height: number
+}
+
+const headingHeight = 16
+/** A goal of one exact value is still a band. */
+const bandHeightMin = 5
+
+/** One result for each value of a setting: a curve over a slider, or bars over choices. */
+export function ResultCurve(props: Props): ReactNode {
+  const { plan, setting, chosen, points, runs, axis, height } = props
+  const { goal, index, unit } = plan
+  const results = runs.flatMap((run) => run.results[index] ?? [])
+  // A result that is not a number has a level for each of its values.
+  const texts = [
+    ...new Set(results.flatMap(({ value }) => (value === null || typeof value === "number" ? [] : String(value)))),
+  ].toSorted()
+  const levelOf = (value: SettingValue): number => (typeof value === "number" ? value : texts.indexOf(String(value)))
+  const levels = results.flatMap(({ value, range = [] }) => (value === null ? [] : [levelOf(value), ...range]))
+  const range = roundRange([...levels, goal?.atLeast ?? 0, goal?.atMost ?? 0])
+  const y = verticalScale(range, headingHeight + 5, height - 6)
+  const placed = points.map((point) => {
+    const value = point.run.results[index]?.value ?? null
+    return { ...point, x: axis.x(point.value), y: value === null ? undefined : y(levelOf(value)) }
+  })
+  const line = placed.map((point, i) =>
+    point.y === undefined ? "" : `${point.isJoined && placed[i - 1]?.y !== undefined ? "L" : "M"}${point.x} ${point.y}`,
+  )
+  const isCurve = setting.control === "slider"
+  const [goalTop, goalBottom] = [y(goal?.atMost ?? Infinity), y(goal?.atLeast ?? -Infinity)]
+  const bandHeight = Math.max(bandHeightMin, goalBottom - goalTop)
+  const hasRange = points.some(({ run }) => run.results[index]?.range)
+  return (
+    <div className="relative" data-testid="result-curve">
+      <p className="run-heading" style={{ height: headingHeight }}>
+        <strong>{resultLabel(plan)}</strong>
+        {goal && <span className="text-ready!">{t("experiment>goal", { title: goalText(plan) })}</span>}
+        {hasRange && (
+          <span>
+            <svg width={6} height={12}>
+              <Whisker x={3} from={2} to={10} />
+            </svg>
+            {t("experiment>luck")}
+          </span>
+        )}
+      </p>
+      <svg width="100%" height={height}>
+        {goal && (
+          <rect
+            x={axis.left}
+            y={(goalTop + goalBottom - bandHeight) / 2}
+            width={axis.right - axis.left}
+            height={bandHeight}
+            className="run-goal"
+          />
+        )}
+        {isCurve && texts.length === 0 && (
+          <ValueAxis range={range} unit={unit} y={y} left={axis.left} right={axis.right} />
+        )}
+        {isCurve && (
+          <>
+            <path
+              d={`M${axis.x(chosen)} ${headingHeight}V${height + 4}`}
+              strokeDasharray="2 2"
+              className="stroke-accent"
+            />
+            <path d={line.join("")} fill="none" className="stroke-line-strong" />
+          </>
+        )}
+        {placed.map((point) => {
+          const result = point.run.results[index]
+          const color =
+            point.value === chosen ? "text-accent" : meetsGoals(point.run) ? "text-ready" : "text-line-strong"
+          return (
+            <g key={String(point.value)} className={color} data-testid="result-point">
+              {result?.range && <Whisker x={point.x} from={y(result.range[0])} to={y(result.range[1])} />}
+              {isCurve ? (
+                point.y !== undefined && (
+                  <Dot
+                    x={point.x}
+                    y={point.y}
+                    radius={point.value === chosen ? 5.5 : 2.75}
+                    isAtLeast={result?.isAtLeast}
+                  />
+                )
+              ) : (
+                <Bar
+                  x={point.x}
+                  y={texts.length > 0 ? undefined : point.y}
+                  base={y(0)}
+                  room={axis.pitch}
+                  text={`${result?.isAtLeast ? "≥" : ""}${resultText(plan, { value: result?.value ?? null })}`}
+                />
+              )}
+            </g>
+          )
+        })}
+      </svg>
+    </div>
+  )
+}
+
+const Whisker = ({ x, from, to }: Readonly<Record<"x" | "from" | "to", number>>): ReactNode => (
+  <path d={`M${x} ${from}V${to}`} stroke="currentColor" strokeWidth={4} strokeLinecap="round" opacity={0.3} />
+)
+
+/** A time that was still being counted when its run ended is an arrow. */
+function Dot({
+  x,
+  y,
+  radius,
+  isAtLeast,
+}: Readonly<Record<"x" | "y" | "radius", number>> & { readonly isAtLeast: true | undefined }): ReactNode {
+  const size = radius + 1.5
+  if (isAtLeast) return <path d={`M${x} ${y - size}l${size} ${1.7 * size}h${-2 * size}z`} fill="currentColor" />
+  return <circle cx={x} cy={y} r={radius} fill="currentColor" />
+}
+
+interface BarProps extends Readonly<Record<"x" | "base" | "room", number>> {
+  readonly y: number | undefined
+  readonly text: string
+}
+
+/** The value stands beside its bar, or over it in a narrow column. */
+function Bar({ x, y, base, room, text }: BarProps): ReactNode {
+  const half = Math.min(16, room / 12)
+  const isBeside = y !== undefined && labelWidth(text) + half + 4 <= room / 2
+  return (
+    <>
+      {y !== undefined && (
+        <rect
+          x={x - half}
+          y={Math.min(y, base - 2)}
+          width={2 * half}
+          height={Math.max(2, Math.abs(base - y))}
+          fill="currentColor"
+        />
+      )}
+      <text
+        x={isBeside ? x + half + 4 : x}
+        y={base - 1}
+        textAnchor={isBeside ? "start" : "middle"}
+        className="history-halo"
+      >
+        {fitLabel(text, room)}
+      </text>
+    </>
+  )
+}

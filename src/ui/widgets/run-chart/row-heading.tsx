@@ -1,0 +1,122 @@
+import type { ReactNode } from "react"
+import { groupBy } from "../../../core/base/group.ts"
+import { translateMessage as t } from "../../../messages/format.ts"
+import type { FigureRow, LanesRow, PlotLine, PlotRow } from "../../../worker/protocol/figure.ts"
+import { MarkGlyph } from "../history/mark-glyph.tsx"
+import { StateBar } from "../history/state-bar.tsx"
+import { amountText } from "./amounts.ts"
+import { spanLabel } from "./lanes-row.tsx"
+import { rowMetrics, type RowProps } from "./row-plan.ts"
+import { rowTitle, stateText } from "./row-text.ts"
+
+/** A text, and its symbol around the origin. */
+type KeyEntry = readonly [text: string, symbol: ReactNode]
+
+/** A state that is shorter than this in all is hardly seen, and needs no entry. */
+const visiblePixelsMin = 15
+const swatch = { x: -5, y: -5, width: 10, height: 10 }
+const lineSymbol = (style: string | number): ReactNode => <path d="M-7 0h14" data-line={style} />
+const outcomeSymbol = (outcome: string): ReactNode => <path d="M-2-5h4v10h-4z" data-outcome={outcome} />
+
+interface Props extends RowProps<FigureRow> {
+  readonly top: number
+  readonly firstName: string
+}
+
+/** A row's title, and a key to whatever has no label in the drawing. The last entries are dropped if they do not fit. */
+export function RowHeading({ top, firstName, ...props }: Props): ReactNode {
+  const { row, first, place } = props
+  const hasFirstLine = first && (first.type === "plot" || place.lanes === 0)
+  const entries = [...keyOf(props), ...(hasFirstLine ? [[firstName, lineSymbol("first")] as const] : [])]
+  return (
+    <p aria-hidden="true" className="run-heading" style={{ top, height: rowMetrics.heading - 1 }}>
+      <strong>{rowTitle(row ?? place.sample)}</strong>
+      {entries.map(([text, symbol], i) => (
+        <span key={i}>
+          <svg width={14} height={14} viewBox="-7 -7 14 14">
+            {symbol}
+          </svg>
+          {text}
+        </span>
+      ))}
+    </p>
+  )
+}
+
+function keyOf({ row, place, scale }: RowProps<FigureRow>): readonly KeyEntry[] {
+  switch (row?.type) {
+    case undefined:
+      return []
+    case "requests":
+      return (["succeeded", "failed", "retried"] as const)
+        .filter((outcome) => row[outcome])
+        .map((outcome) => [t(`runChart>${outcome}`), outcomeSymbol(outcome)])
+    case "plot":
+      return plotKey(row)
+    case "bins":
+      if (row.nodes.every(({ system, capacity }) => system < capacity / 100)) return []
+      return [[t("runChart>system"), <StateBar key="" {...swatch} look="terminating" />]]
+    case "lanes":
+      return row.of === "interval"
+        ? []
+        : [
+            ...(place.lanes > 0 ? markKey(row) : []),
+            ...stateKey({ row, place, scale }),
+            ...patternKey(row, place.lanes),
+          ]
+  }
+}
+
+const thresholdText = ({ label, points: [point, next] }: PlotLine, unit: string): string =>
+  point && !next ? `${label}: ${amountText(point[1], unit)}` : label
+
+const plotKey = ({ label, lines, threshold, unit }: PlotRow): readonly KeyEntry[] => [
+  ...lines
+    .map((line, i): KeyEntry => [line.label, lineSymbol(i)])
+    .filter(([text]) => lines.length > 1 || text !== label),
+  ...(threshold ? [[thresholdText(threshold, unit), lineSymbol("threshold")] as const] : []),
+]
+
+function stateKey(props: Omit<RowProps<LanesRow>, "first">): readonly KeyEntry[] {
+  const { row, scale } = props
+  const spans = (row?.lanes ?? []).flatMap((lane) =>
+    lane.spans.map((span) => ({
+      span,
+      width: scale.x(span.until) - scale.x(span.from),
+      isNamed: spanLabel(span, lane, props)?.text === stateText(span),
+    })),
+  )
+  return [...groupBy(spans, ({ span }) => stateText(span))]
+    .filter(([, own]) => !own.some(({ isNamed }) => isNamed))
+    .map(([text, own]) => ({ text, span: own[0]?.span, width: Math.max(...own.map(({ width }) => width)) }))
+    .filter(({ width }) => width >= visiblePixelsMin || !row?.of.startsWith("pod"))
+    .toSorted((a, b) => b.width - a.width)
+    .map(({ text, span }) => [
+      text,
+      span && (
+        <g data-age={span.age}>
+          <StateBar {...swatch} look={span.look} {...(row?.of.startsWith("pod") && { state: span.state })} />
+        </g>
+      ),
+    ])
+}
+
+function markKey({ lanes }: LanesRow): readonly KeyEntry[] {
+  const types = new Set(lanes.flatMap(({ marks = [] }) => marks.map(({ type }) => type)))
+  return [...types].map((type): KeyEntry => [
+    t(`history>mark>${type}`),
+    <g key="" transform={type === "sigterm" ? "translate(0 7)" : "scale(.85)"}>
+      <MarkGlyph type={type} />
+    </g>,
+  ])
+}
+
+function patternKey({ lanes, periods = [] }: LanesRow, laneCount: number): readonly KeyEntry[] {
+  const entries: KeyEntry[] = []
+  if (laneCount > 0 && lanes.some(({ outages }) => outages))
+    entries.push([t("runChart>outage"), <path key="" d="M-6 5l6-10m0 10l6-10" className="stroke-failed" />])
+  if (laneCount > 1 && lanes.some(({ failedAt }) => failedAt))
+    entries.push([t("history>legend>failed"), <path key="" d="M-1 0h2v4h-2z" data-outcome="failed" />])
+  if (periods.length > 0) entries.push([t("runChart>period"), <path key="" d="M0-6v12" className="run-period" />])
+  return entries
+}

@@ -1,0 +1,154 @@
+import type { ReactNode } from "react"
+import { historyActionText } from "../../../messages/history-text.ts"
+import { rowIn, type Drawing, type FigureRow } from "../../../worker/protocol/figure.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
+import type { RowBox } from "../figure/row-cursor.tsx"
+import { ActionLine, actionRowHeight } from "../history/action-line.tsx"
+import { fitLabel, labelWidth, placeActionLabels } from "../history/labels.ts"
+import { timeScale, type TimeScale } from "../history/scale.ts"
+import { useSize } from "../use-size.ts"
+import { roundTicks, timeText } from "./amounts.ts"
+import { Bins } from "./bins-row.tsx"
+import { Lanes } from "./lanes-row.tsx"
+import { Plot, StackedCount } from "./plot-row.tsx"
+import { RequestBars } from "./requests-row.tsx"
+import { RowHeading } from "./row-heading.tsx"
+import { bottomOf, placeRows, rowMetrics, type PlacedRow, type RowPlan, type RowProps } from "./row-plan.ts"
+import { RunReader } from "./run-reader.tsx"
+
+interface Props {
+  /** What a screen reader calls it. */
+  readonly name: string
+  readonly run: Drawing
+  /** The run to compare it with. Its faint copy is left out, but keeps its room, while it is `run` itself. */
+  readonly first?: { readonly name: string; readonly run: Drawing } | undefined
+  readonly rows: readonly RowPlan[]
+  readonly axis: Interval
+  readonly band?: (Interval & { readonly label: string }) | undefined
+  /** By default, the height that the rows need. */
+  readonly height?: number
+}
+
+/** The room for the labels of a vertical scale, and for the first run's name. */
+export const gutter = 50
+const axisHeight = 16
+
+/** One run over time, with a faint copy of another under or behind each row. */
+export function RunChart({ name, run, first, rows, axis, band, height }: Props): ReactNode {
+  const [width, ref] = useSize("clientWidth")
+  const scale = timeScale(axis, width, gutter)
+  const isTimed = rows.some(({ sample }) => sample.type !== "bins")
+  const labelsOf = ({ actions }: Drawing, rowsMax: number): ReturnType<typeof placeActionLabels> =>
+    placeActionLabels(
+      actions.map((action) => ({ x: scale.x(action.at), text: historyActionText(action) })),
+      scale.right,
+      rowsMax,
+    )
+  const actionRows = 1 + Math.max(0, ...labelsOf(first?.run ?? run, 2).map(({ row }) => row))
+  const [top, below] = isTimed ? [actionRows * actionRowHeight, axisHeight * (band ? 2 : 1)] : [0, 0]
+  const placed = placeRows(rows, first !== undefined, height && height - top - below)
+  const axisTop = top + bottomOf(placed.filter(({ sample }) => sample.type !== "bins"))
+  const topOf = (place: PlacedRow): number => top + place.top + (place.sample.type === "bins" ? below : 0)
+  const boxOf = (key: string): RowBox => {
+    const place = placed.find(({ sample }) => sample.key === key)
+    return place ? { top: topOf(place), height: place.height } : { top: 0, height: axisTop }
+  }
+  const shown = placed.map((place): RowProps<FigureRow> => {
+    const { key } = place.sample
+    return { place, scale, row: rowIn(run, key), first: first?.run === run ? undefined : rowIn(first?.run, key) }
+  })
+  return (
+    <div ref={ref} className="history run-chart relative" data-testid="run-chart" translate="no" dir="ltr">
+      <svg aria-hidden="true" width="100%" height={top + bottomOf(placed) + below}>
+        {isTimed && band && <TimeBand band={band} scale={scale} top={top} bottom={axisTop + below} />}
+        {isTimed &&
+          labelsOf(run, actionRows).map((action, i) => (
+            <ActionLine key={i} action={action} top={top} bottom={axisTop} />
+          ))}
+        {shown.map((props) => {
+          const { place } = props
+          const ghostMiddle = place.body + place.delays.length * rowMetrics.delay + place.ghost / 2
+          return (
+            <g
+              key={place.sample.key}
+              data-row={place.sample.key}
+              transform={`translate(0 ${topOf(place) + rowMetrics.heading})`}
+            >
+              <Row {...props} />
+              {props.first && place.ghost > 0 && (
+                <text x={gutter - 5} y={ghostMiddle + 5} textAnchor="end" className="run-note">
+                  {fitLabel(first?.name ?? "", gutter)}
+                </text>
+              )}
+            </g>
+          )
+        })}
+        {isTimed && <TimeTicks scale={scale} y={axisTop} />}
+      </svg>
+      {shown.map((props) => (
+        <RowHeading key={props.place.sample.key} {...props} top={topOf(props.place)} firstName={first?.name ?? ""} />
+      ))}
+      <RunReader name={name} run={run} keys={rows.map(({ sample }) => sample.key)} scale={scale} boxOf={boxOf} />
+    </div>
+  )
+}
+
+function Row(props: RowProps<FigureRow>): ReactNode {
+  const narrowed = <Type extends FigureRow["type"]>(type: Type): RowProps<FigureRow & { type: Type }> => {
+    const [row, first] = [props.row, props.first].map((each) =>
+      each?.type === type ? (each as FigureRow & { type: Type }) : undefined,
+    )
+    return { ...props, row, first }
+  }
+  switch (props.place.sample.type) {
+    case "requests":
+      return <RequestBars {...narrowed("requests")} />
+    case "lanes":
+      return props.place.lanes > 0 ? <Lanes {...narrowed("lanes")} /> : <StackedCount {...narrowed("lanes")} />
+    case "plot":
+      return <Plot {...narrowed("plot")} />
+    case "bins":
+      return <Bins {...narrowed("bins")} />
+  }
+}
+
+function TimeTicks({
+  scale: { axis, x, left, right },
+  y,
+}: {
+  readonly scale: TimeScale
+  readonly y: number
+}): ReactNode {
+  const count = Math.min(8, Math.floor((right - left) / 52) + 1)
+  return roundTicks(axis.from, axis.until, count, [5, 10, 15, 30, 60, 120, 300]).map((at) => {
+    const text = timeText(at, axis.until - axis.from)
+    return (
+      <g key={at} className="run-note">
+        <path d={`M${x(at)} ${y - 3}v4`} className="stroke-line-strong" />
+        <text x={Math.min(x(at), right + 4 - labelWidth(text) / 2)} y={y + 12} textAnchor="middle">
+          {text}
+        </text>
+      </g>
+    )
+  })
+}
+
+interface BandProps {
+  readonly band: NonNullable<Props["band"]>
+  readonly scale: TimeScale
+  readonly top: number
+  readonly bottom: number
+}
+
+function TimeBand({ band: { label, from, until }, scale: { x, right }, top, bottom }: BandProps): ReactNode {
+  const half = labelWidth(label) / 2
+  const middle = Math.max(half, Math.min(right - half, (x(from) + x(until)) / 2))
+  return (
+    <>
+      <rect x={x(from)} y={top} width={x(until) - x(from)} height={bottom - top} className="run-goal" />
+      <text x={middle} y={bottom - 4} textAnchor="middle" className="fill-ready">
+        {label}
+      </text>
+    </>
+  )
+}

@@ -1,0 +1,36 @@
+// Counts the Pods of a row by their state.
+import { groupBy } from "../../../core/base/group.ts"
+import type { FigureSpan, LanesRow } from "../../../worker/protocol/figure.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
+
+export interface StackStep extends Interval {
+  readonly total: number
+  /** From the bottom up. */
+  readonly layers: readonly { readonly span: FigureSpan; readonly count: number }[]
+}
+
+const order = ["ready", "notReady", "starting", "failed", "unknown", "terminating", "completed"]
+
+/** The scales are worked out again from all runs whenever one arrives. */
+const cache = new WeakMap<LanesRow, readonly StackStep[]>()
+
+export function stackSteps(row: LanesRow): readonly StackStep[] {
+  const steps = cache.get(row) ?? countSteps(row)
+  cache.set(row, steps)
+  return steps
+}
+
+function countSteps({ lanes }: LanesRow): readonly StackStep[] {
+  const spans = lanes.flatMap((lane) => lane.spans).toSorted((a, b) => order.indexOf(a.look) - order.indexOf(b.look))
+  const times = [...new Set(spans.flatMap(({ from, until }) => [from, until]))].toSorted((a, b) => a - b)
+  return times.slice(1).map((until, i) => {
+    const from = times[i] ?? until
+    const current = spans.filter((span) => span.from <= from && from < span.until)
+    const groups = [...groupBy(current, ({ state, age = "" }) => `${state} ${age}`).values()]
+    const layers = groups.flatMap((own) => (own[0] ? [{ span: own[0], count: own.length }] : []))
+    return { from, until, total: current.length, layers }
+  })
+}
+
+export const readyCount = ({ layers }: StackStep): number =>
+  layers.reduce((sum, { span, count }) => sum + (span.look === "ready" ? count : 0), 0)

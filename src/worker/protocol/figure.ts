@@ -1,0 +1,14 @@
+export { chooseRows, rowIn } from "../../world/figures/choose-rows.ts"
+export type {
+  BinItem,
+  BinsRow,
+  Drawing,
+  FigureLane,
+  FigureRow,
+  FigureSpan,
+  LanesRow,
+  PlotLine,
+  PlotRow,
+  RequestsRow,
+} from "../../world/figures/contract.ts"
+export { looksAlike } from "../../world/figures/look-alike.ts"
