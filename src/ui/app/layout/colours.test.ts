@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 
-const style = readFileSync(new URL("./style.css", import.meta.url), "utf8")
+const style = readFileSync(new URL("./theme.css", import.meta.url), "utf8")
 
 /** The colours in a theme's block of the style sheet. */
 function coloursOf(selector: string): Map<string, string> {
