@@ -142,7 +142,7 @@ test("the page boots and copies a link on plain HTTP", async ({ baseURL, launchO
 
 test("an old browser is told which versions are supported", async ({ page }) => {
   await page.addInitScript("delete Array.prototype.toSorted")
-  for (const path of ["/", "/frame.html", "/sandboxed.html"]) {
+  for (const path of ["/", "/frame.html", "/experiment.html", "/sandboxed.html"]) {
     await page.goto(path)
     await expect(page.getByRole("alert")).toContainText("Firefox 128")
   }

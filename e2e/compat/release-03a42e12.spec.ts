@@ -87,6 +87,7 @@ test("embeds show a preview without the engine, extra time and History @long", a
     await expect(figure.getByText(label).first()).toBeVisible()
   await expect(figure.locator('[data-met="false"]')).toHaveCount(1)
   release()
+  await expect(figure.getByTestId("experiment")).toHaveAttribute("data-status", "done")
   for (const [id, testId] of [
     ["drill", "time-factor"],
     ["history", "history-view"],

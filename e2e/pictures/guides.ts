@@ -98,7 +98,7 @@ async function experiment(setup: Setup): Promise<void> {
   const figure = element.frameLocator("iframe")
   await figure.getByRole("slider", { name: "periodSeconds" }).fill("2")
   await figure.getByRole("slider", { name: "periodSeconds" }).blur()
-  await figure.locator('[data-testid="run-current"][data-status="done"]').waitFor()
+  await figure.locator('[data-testid="experiment"][data-status="done"]').waitFor()
   await saveAndClose(page, "experiment", element)
 }
 

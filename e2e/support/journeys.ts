@@ -17,13 +17,14 @@ export class Journeys {
   }
 
   essay(): Promise<void> {
-    return this.#visit("the essay", `${this.#site.url}rollout/`, "shared", async () => {
+    return this.#visit("the essay", `${this.#site.url}rollout/`, "none", async () => {
       const frame = `${find("orrery-cluster")}.shadowRoot.querySelector("iframe.on")`
       await this.#driver.evaluate(`${find("orrery-cluster")}.scrollIntoView()`)
       await this.#waitUntil(frame)
       await this.#driver.enterFrame(frame)
       await this.#click("input[type=radio]:not(:checked)")
-      await this.#waitUntil(find(`${testId("run-current")}[data-status=done] ${testId("failed-requests")}`))
+      await this.#waitForText(testId("setting-line"), "RollingUpdate")
+      await this.#waitUntil(find(`${testId("experiment")}[data-status=done] ${testId("run-chart")}`))
     })
   }
 
@@ -69,7 +70,7 @@ export class Journeys {
   }
 
   /** A second engine means that an embed gave up waiting for the shared one, or that the first was replaced. */
-  #visit(name: string, url: string, engine: "shared" | "own", act: () => Promise<void>): Promise<void> {
+  #visit(name: string, url: string, engine: "shared" | "own" | "none", act: () => Promise<void>): Promise<void> {
     return test.step(name, async () => {
       const { engines, problems } = this.#site
       // Leaving the previous page cancels its downloads, which it may report.
@@ -77,7 +78,7 @@ export class Journeys {
       engines.length = problems.length = 0
       await this.#driver.open(url)
       await act()
-      expect(engines, "the engines that were started").toEqual([engine])
+      expect(engines, "the engines that were started").toEqual(engine === "none" ? [] : [engine])
       expect(problems).toEqual([])
     })
   }

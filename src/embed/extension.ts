@@ -3,7 +3,7 @@
 import type { ClusterOrder, OrreryCluster } from "../worker/protocol/embed.ts"
 import type { FrameRequest, RunBlock } from "../worker/protocol/embed-private.ts"
 import type { Decode } from "./frame-address.ts"
-import { poster as words } from "../messages/embedded.ts"
+import * as words from "../messages/poster.ts"
 
 /** What the element offers to its extension. */
 export interface ExtendedCluster {
@@ -19,6 +19,8 @@ export interface Extension {
   /** Applies the element's attributes to the page, until the signal aborts. */
   connect(signal: AbortSignal): void
   addRunButtons(selector: string, signal: AbortSignal): void
+  /** Starts to download an experiment's preview while its frame loads. */
+  loadPreview(): void
   answer(request: FrameRequest, port: MessagePort): void
   /** Called when the element's frame is gone. After a reset, its cluster must not be restored. */
   release(isReset: boolean): void

@@ -1,7 +1,7 @@
 import type { ClusterOrder, ClusterTheme, CommandResult, Enveloped, OrreryCluster } from "../worker/protocol/embed.ts"
 import type { FrameRequest, RunBlock } from "../worker/protocol/embed-private.ts"
 import type { SnapshotMessage } from "../worker/protocol/embed-snapshot.ts"
-import { poster as words } from "../messages/embedded.ts"
+import * as words from "../messages/poster.ts"
 import { loadExtension, resetEvent, type Extension } from "./extension.ts"
 import { frameParameters } from "./frame-address.ts"
 import { hostTheme, onHostTheme } from "./host-theme.ts"
@@ -17,20 +17,23 @@ const home = new URL(script?.getAttribute("src") ?? "", document.baseURI)
 
 /**
  * The height that the embedded iframe will request. The element starts with it, so that the host page does not shift
- * later.
+ * later. An experiment's height is known only once it has loaded, so it loads before it comes into view.
  */
 const heightOf = (cluster: HTMLElement): number =>
-  cluster.matches("[bare],[experiment]")
-    ? 360
-    : cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]")
-      ? 680
-      : 480
+  cluster.matches("[experiment]")
+    ? 480
+    : cluster.matches("[bare]")
+      ? 360
+      : cluster.offsetWidth < 560 || cluster.matches("[lesson],[scenario]")
+        ? 680
+        : 480
 
 /**
  * A frame's script sends a message as soon as it starts. The element fails if there is none this long after it created
  * the frame, or after the frame's `load` event.
  */
-const silenceMillis = { created: 60_000, loaded: 2_000 } as const
+const silenceAfterCreationMillis = 60_000
+const silenceAfterLoadMillis = 2_000
 /** A frame is unloaded once it has been more than half a screen out of sight for this long. */
 const releaseMillis = 5_000
 
@@ -80,7 +83,8 @@ class Cluster extends HTMLElement {
     })
     const load = this.getAttribute("load") ?? (this.matches("[loop],[experiment]") ? "visible" : "click")
     if (load === "eager") this.start()
-    if (load === "visible") this.#observe("0px", (isVisible) => isVisible && this.start())
+    if (load === "visible")
+      this.#observe(this.matches("[experiment]") ? "50%" : "0px", (isVisible) => isVisible && this.start())
     if (this.matches("[run],[shell],[dock],[persist],[bare],[label],[poster],[files],[url-map]"))
       this.#extend((extension) => extension.connect(signal))
   }
@@ -101,6 +105,11 @@ class Cluster extends HTMLElement {
     if (!this.shadowRoot) return this.setAttribute("load", "eager")
     this.#frame = document.createElement("iframe")
     this.#showStatus(words.starting)
+    if (this.matches("[preview]"))
+      this.#extend(
+        (extension) => extension.loadPreview(),
+        () => {},
+      )
     this.#open(this.#frame).catch((error: unknown) => this.#fail(error))
   }
 
@@ -212,14 +221,16 @@ class Cluster extends HTMLElement {
     frame.title = this.title || this.getAttribute("label") || words.title
     frame.allow = "clipboard-write"
     frame.referrerPolicy = "no-referrer"
-    frame.src = `${new URL(this.#sandboxed ? "sandboxed.html" : "frame.html", home)}#${parameters}`
+    const page = this.getAttribute("experiment") ? "experiment" : this.#sandboxed ? "sandboxed" : "frame"
+    const url = new URL(`${page}.html`, home)
+    frame.src = `${url}#${parameters}`
     const failAfter = (millis: number): void => {
       clearTimeout(this.#silenceTimer)
       if (this.#state !== "failed")
-        this.#silenceTimer = window.setTimeout(() => this.#fail(`${frame.src.split("#")[0]} ${words.silent}`), millis)
+        this.#silenceTimer = window.setTimeout(() => this.#fail(`${url} ${words.silent}`), millis)
     }
-    failAfter(silenceMillis.created)
-    frame.onload = () => failAfter(silenceMillis.loaded)
+    failAfter(silenceAfterCreationMillis)
+    frame.onload = () => failAfter(silenceAfterLoadMillis)
     this.shadowRoot?.append(frame)
   }
 

@@ -1,19 +1,3 @@
-/**
- * The text that the embed loader shows on the host page before the cluster loads. It is separate from the other
- * messages, because every embedding page downloads it.
- */
-export const poster = {
-  title: "A simulated Kubernetes cluster that runs in this page",
-  start: "Start the cluster",
-  starting: "Starting the cluster...",
-  unread: "A file for this cluster did not load. Reload the page, or report this error: ",
-  blocked: "This page's Content Security Policy blocks the cluster. Its author must allow:",
-  silent: "or its script did not load",
-  notLoaded: "was blocked or did not load",
-  tab: "Open in a new tab",
-  abandoned: "The cluster was reset, was removed or failed",
-} as const
-
 /** The text that `embed-page.js` shows on the host page. */
 export const hostPage = {
   run: "Run",

@@ -48,6 +48,14 @@ export class Carried {
     this.#write("dock", state)
   }
 
+  loadChoices(experiment: string): unknown {
+    return parse(this.#read(`choices-${experiment}`))
+  }
+
+  saveChoices(experiment: string, choices: unknown): void {
+    this.#write(`choices-${experiment}`, choices)
+  }
+
   #read(part: string): string | null {
     try {
       return sessionStorage.getItem(`${this.#key}/${part}`)

@@ -1,4 +1,4 @@
-// The `files` and `url-map` attributes: all that a cluster may fetch through its host page.
+// The `files`, `url-map` and `preview` attributes: all that a cluster may fetch through its host page.
 import { contentLimits, downloadBeside, type Download } from "../../worker/protocol/embed-files.ts"
 import type { SuppliedFile } from "../../worker/protocol/embed-private.ts"
 import { hostPage as words } from "../../messages/embedded.ts"
@@ -39,6 +39,12 @@ export function mapUrl(attribute: string, url: string, base: string): string | u
 export async function downloadMapped(attribute: string, url: string): Promise<Download | undefined> {
   const mapped = mapUrl(attribute, url, document.baseURI)
   return mapped === undefined ? undefined : downloadBeside(mapped, mapped)
+}
+
+/** The page names this file itself, so it may lie outside the experiment's folder. An inline experiment has no `source`. */
+export async function downloadPreview(attribute: string | null, source: string): Promise<Download> {
+  const url = attribute ? absolute(attribute, source || document.baseURI) : undefined
+  return url === undefined ? { error: "not a URL" } : downloadBeside(url, url)
 }
 
 /** Each entry is a URL, whose last segment is then the file's name, or `PATH=URL`. */

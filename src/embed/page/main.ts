@@ -1,6 +1,6 @@
 // The entry point of `embed-page.js`: everything that an embed does on its host page, besides showing its frame.
 import { authorText } from "../../core/base/author-text.ts"
-import { downloadBeside } from "../../worker/protocol/embed-files.ts"
+import { downloadBeside, type Download } from "../../worker/protocol/embed-files.ts"
 import type { FrameRequest } from "../../worker/protocol/embed-private.ts"
 import { hostPage as words } from "../../messages/embedded.ts"
 import type { Extend, ExtendedCluster, Extension } from "../extension.ts"
@@ -9,7 +9,7 @@ import { Carried } from "./carry.ts"
 import { Dock, type DockState } from "./dock/dock.ts"
 import { revealInText } from "./dock/reveal-in-text.ts"
 import { addAuthorButtons } from "./figure.ts"
-import { downloadListed, downloadMapped, invalidMapping } from "./host-files.ts"
+import { downloadListed, downloadMapped, downloadPreview, invalidMapping } from "./host-files.ts"
 import { showPlaceholder } from "./placeholder.ts"
 import { addRunButtons, clearStatuses } from "./buttons/run-buttons.ts"
 import { leaseEngine, type Lease } from "./shared-engine.ts"
@@ -20,6 +20,7 @@ class PageExtension implements Extension {
   readonly #carried: Carried | undefined
   #dock: Dock | undefined
   #lease: Lease | undefined
+  #preview: Promise<Download> | undefined
 
   constructor(cluster: ExtendedCluster) {
     const name = cluster.element.getAttribute("persist")
@@ -34,7 +35,7 @@ class PageExtension implements Extension {
     if (element.matches("[bare], [label], [poster], [dock]")) showPlaceholder(element, signal)
     if (element.hasAttribute("bare")) addAuthorButtons(this.#cluster, signal)
     if (side !== null) this.#addDock(side, signal)
-    if (this.#carried) this.#continueCarried(this.#carried, signal)
+    if (this.#carried && this.#isCluster) this.#continueCarried(this.#carried, signal)
     if (element.matches("[run], [shell]")) this.addRunButtons(element.getAttribute("run") ?? "", signal)
   }
 
@@ -61,6 +62,11 @@ class PageExtension implements Extension {
     addRunButtons({ cluster: this.#cluster, selector, reveal, onRead }, signal)
   }
 
+  loadPreview(): void {
+    const { element } = this.#cluster
+    this.#preview = downloadPreview(element.getAttribute("preview"), sourceOf(element))
+  }
+
   answer(request: FrameRequest, port: MessagePort): void {
     void this.#replyTo(request).then((reply) => port.postMessage(reply, reply instanceof MessagePort ? [reply] : []))
   }
@@ -68,7 +74,12 @@ class PageExtension implements Extension {
   release(isReset: boolean): void {
     this.#lease?.release()
     this.#lease = undefined
-    if (isReset) this.#carried?.forgetCluster()
+    if (isReset && this.#isCluster) this.#carried?.forgetCluster()
+  }
+
+  /** An experiment must leave alone the cluster that other embeds carry under the same name. */
+  get #isCluster(): boolean {
+    return !this.#cluster.element.hasAttribute("experiment")
   }
 
   #addDock(side: string, signal: AbortSignal): void {
@@ -99,6 +110,12 @@ class PageExtension implements Extension {
     switch (request.type) {
       case "file":
         return downloadBeside(sourceOf(element), String(request.url))
+      case "preview":
+        return this.#preview
+      case "choices/restore":
+        return this.#carried?.loadChoices(request.experiment)
+      case "choices/keep":
+        return this.#carried?.saveChoices(request.experiment, request.choices)
       case "download": {
         const map = element.getAttribute("url-map") ?? ""
         const invalid = invalidMapping(map)

@@ -1,4 +1,4 @@
-import { poster } from "../../messages/embedded.ts"
+import * as poster from "../../messages/poster.ts"
 import { authorText } from "../../core/base/author-text.ts"
 import { textOf } from "../frame-address.ts"
 import { sketchOf, type Card } from "./sketch.ts"

@@ -13,7 +13,7 @@ import {
 import type { Files, LessonTitle, Library } from "../../teaching/lessons/contract.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
 import { studentCopy } from "../../world/scenarios/student-copy.ts"
-import { withFiles, withOpeningIndex, type SiteFiles } from "./files.ts"
+import { entryPages, withFiles, withOpeningIndex, type SiteFiles } from "./files.ts"
 import { isBuiltinKey, defaultCourseSeed } from "../../teaching/lessons/assignments.ts"
 import { isCourseFile } from "./packed-course.ts"
 import { withFolderName } from "../../teaching/lessons/labs/folder.ts"
@@ -96,14 +96,12 @@ function languageFiles(site: SiteFiles, { courses, messageFiles = [] }: Library)
   const messages = messageFiles.map((file) => file.messages)
   const ofLessons = languagesOf(courses.flatMap(({ lessons }) => lessons))
   const attributes = `data-lesson-languages="${ofLessons.join(" ")}" data-message-languages="${messages.map(({ language }) => language).join(" ")}"`
-  const pages = ["index.html", "frame.html"]
-    .filter((path) => site.has(path))
-    .map((path) => {
-      const html = String(site.get(path))
-        .replaceAll(/ data-\w+-languages="[^"]*"/g, "")
-        .replace(/<html [^>]*/, (tag) => `${tag} ${attributes}`)
-      return [path, Buffer.from(html)] as const
-    })
+  const pages = entryPages(site).map((path) => {
+    const html = String(site.get(path))
+      .replaceAll(/ data-\w+-languages="[^"]*"/g, "")
+      .replace(/<html [^>]*/, (tag) => `${tag} ${attributes}`)
+    return [path, Buffer.from(html)] as const
+  })
   return new Map([...pages, ...messages.map((each) => [messagesPath(each.language), dataScript(each)] as const)])
 }
 

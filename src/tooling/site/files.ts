@@ -65,9 +65,12 @@ export function withFiles(site: SiteFiles, files: SiteFiles): SiteFiles {
 export const withOpeningIndex = (html: string, index: OpeningIndex): string =>
   html.replace(new RegExp(`(?<=id="${openingIndexId}">)[^<]*`), () => JSON.stringify(index))
 
+export const entryPages = (site: SiteFiles): readonly string[] =>
+  ["index.html", "frame.html", "experiment.html"].filter((path) => site.has(path))
+
 /** Makes the entry pages load their scripts, styles and lessons from `base`, which ends with a slash. */
 export function withBase(site: SiteFiles, base: string): SiteFiles {
-  const pages = ["index.html", "frame.html"].map((path) => {
+  const pages = entryPages(site).map((path) => {
     const html = String(site.get(path))
       .replaceAll(/(?<= (?:src|href)=")\.\//g, () => base)
       .replace("<html ", () => `<html data-base="${base}" `)

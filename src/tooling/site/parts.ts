@@ -11,6 +11,7 @@ import { manualFiles } from "../manual/files.ts"
 import { root } from "../repository.ts"
 import { recordContents, type BundleContents } from "./bundle-contents.ts"
 import { dataScript } from "./course.ts"
+import { experimentFiles } from "./experiment.ts"
 import { offlineManifestOf, withOpeningIndex, type NewFiles, type SiteFiles } from "./files.ts"
 import { sandboxedFiles } from "./sandboxed.ts"
 import { classic, embedPageScript, embedScript, serviceWorkerScript } from "./scripts.ts"
@@ -40,6 +41,8 @@ export const parts: Readonly<Record<PartName, (context: PartContext) => NewFiles
       "scorm.js": await classic(join(root, "src/embed/scorm.ts"), plugins),
     })
   },
+
+  experiment: ({ site, contents }) => experimentFiles(site, recordContents(contents)),
 
   archive: async () => (await import("./archive.ts")).archiveFiles(),
 

@@ -89,6 +89,8 @@ const textTypes: Readonly<Record<string, string>> = {
 
 const serveParts: Connect.NextHandleFunction = ({ url = "" }, response, next) => {
   const path = url.replace(/\?.*/, "").slice(1)
+  // frame.html can show an experiment too, and the browser keeps the fragment.
+  if (path === "experiment.html") return void response.writeHead(302, { location: "frame.html" }).end()
   if (path === "licenses.html")
     return void response.end("The licences page lists what a build contains. Run `npm run build` to generate it.")
   const [name] = servedParts.find(([, paths]) => paths.test(path)) ?? []

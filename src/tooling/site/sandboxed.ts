@@ -7,12 +7,16 @@ import { sandboxedDownloads } from "./sandboxed-downloads.ts"
 import type { NewFiles, SiteFiles } from "./files.ts"
 import { classic } from "./scripts.ts"
 
-export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {
+export function enginePath(site: SiteFiles): string {
   const engine = [...site.keys()].find((path) => path.startsWith("assets/engine.worker"))
   if (engine === undefined) throw new Error("the engine's worker was not built")
+  return engine
+}
+
+export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {
   return [
     ["assets/sandboxed.css", styles(site)],
-    ["sandboxed-engine.js", `importScripts(new URL("${engine}", self.siteUrl).href)\n`],
+    ["sandboxed-engine.js", `importScripts(new URL("${enginePath(site)}", self.siteUrl).href)\n`],
     ...sandboxedDownloads(site),
     ["sandboxed.js", await classic(join(root, "src/ui/embedded/sandboxed.tsx"), [lean, ...plugins])],
     ["sandboxed.html", html()],

@@ -20,7 +20,16 @@ export const embedPageScript = async (plugins: readonly Plugin[] = []): Promise<
  * Bundles a module and its imports into one classic script. Modules load only from the same origin or with CORS, which
  * many servers do not allow.
  */
-export async function classic(entry: string, plugins: readonly Plugin[] = []): Promise<string> {
+export const classic = async (entry: string, plugins: readonly Plugin[] = []): Promise<string> =>
+  (await classicWithStyle(entry, plugins)).script
+
+export interface StyledScript {
+  readonly script: string
+  /** The style sheets that its modules import. */
+  readonly style: string
+}
+
+export async function classicWithStyle(entry: string, plugins: readonly Plugin[]): Promise<StyledScript> {
   const built = await build({
     root,
     configFile: false,
@@ -31,17 +40,20 @@ export async function classic(entry: string, plugins: readonly Plugin[] = []): P
       write: false,
       target: buildTargets,
       modulePreload: false,
+      cssCodeSplit: false,
       rolldownOptions: {
         input: entry,
+        experimental: { lazyBarrel: true },
         transform: { define: { "import.meta": "{}" } },
         output: { format: "iife", name: "orrery" },
       },
     },
   })
   const [result] = [built].flat()
-  const script = result && "output" in result ? result.output[0] : undefined
+  const [script, ...assets] = result && "output" in result ? result.output : []
   if (script?.type !== "chunk") throw new Error(`${entry} was not built`)
-  return script.code
+  const sheet = assets.find(({ fileName }) => fileName.endsWith(".css"))
+  return { script: script.code, style: sheet?.type === "asset" ? String(sheet.source) : "" }
 }
 
 /** Returns a function that gives the service worker for one build. */

@@ -7,6 +7,7 @@ const titles = {
   course: "Reading the course",
   manual: "Writing the manual",
   embed: "Building the embed script",
+  experiment: "Building the embed for experiments",
   archive: "Adding the scenarios of earlier releases",
   snapshots: "Booting the most used clusters",
   sandboxed: "Building the embed for sandboxed frames",

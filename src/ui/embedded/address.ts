@@ -32,7 +32,7 @@ export interface EmbedOptions {
   readonly isRunnablePage?: true | undefined
   /** Whether the frame is fixed to an edge of the host page's window. */
   readonly isDocked?: true | undefined
-  /** Whether the host page keeps the cluster for the site's next page. */
+  /** Whether the host page keeps the cluster for the site's next page, or an experiment's chosen values. */
   readonly persist?: true | undefined
   /** Whether the host page has files for the home directory. */
   readonly hasFiles?: true | undefined
@@ -54,7 +54,7 @@ export interface EmbedOptions {
   readonly scenario: string | undefined
   /** The reader's extra time in that scenario. */
   readonly timeFactor?: number | undefined
-  /** The text of an experiment, and the name of the file with its first run. */
+  /** The text of an experiment, and the name of the file with its stored runs. */
   readonly experiment?: string | undefined
   readonly preview?: string | undefined
   /** The URL of the lesson or scenario. The embed's custom element on the host page fetches its files for the frame. */

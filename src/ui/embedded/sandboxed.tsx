@@ -3,7 +3,7 @@ import { startSandboxedWorker } from "../../worker/session/sandboxed-worker.ts"
 import { hostOrigin, postToElement } from "./element.ts"
 import { startEmbed } from "./start.tsx"
 import { readAddress } from "./address.ts"
-import { startExperimentEmbed } from "./start-experiment.tsx"
+import { startExperimentEmbed } from "./experiment/start.tsx"
 import { showUncaughtErrors } from "../platform/page-errors.ts"
 
 // The entry point for an embed in a sandboxed iframe. Unlike the ordinary embed (frame.tsx), it is built as a single
@@ -11,5 +11,6 @@ import { showUncaughtErrors } from "../platform/page-errors.ts"
 showUncaughtErrors()
 const host = hostOrigin()
 if (host !== undefined) postToElement(host, { type: "loaded" })
-const engine = openEngine(startSandboxedWorker)
-void (readAddress(location.hash).experiment ? startExperimentEmbed(Promise.resolve(engine)) : startEmbed(engine))
+void (readAddress(location.hash).experiment
+  ? startExperimentEmbed(startSandboxedWorker)
+  : startEmbed(openEngine(startSandboxedWorker)))

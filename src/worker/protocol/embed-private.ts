@@ -13,6 +13,11 @@ export type FrameRequest =
   | { readonly type: "download"; readonly url: string }
   /** The reply is the {@link SuppliedFile}s of the `files` attribute. */
   | { readonly type: "files" }
+  /** The reply is the `Download` of the file that the `preview` attribute names. */
+  | { readonly type: "preview" }
+  /** With `persist`: what the reader has chosen in the experiment whose text has this fingerprint. */
+  | { readonly type: "choices/restore"; readonly experiment: string }
+  | { readonly type: "choices/keep"; readonly experiment: string; readonly choices: unknown }
   /** The reply is a port to the engine worker that the page's embeds share, or undefined if there is none. */
   | { readonly type: "engine" }
   /** The shared engine worker has stopped answering. The reply is empty. */

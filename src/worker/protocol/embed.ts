@@ -26,7 +26,7 @@ export interface ClusterAttributes {
   readonly scenario?: string
   /** An experiment's YAML, or the URL of its file. The embed then shows its settings and runs instead of a cluster. */
   readonly experiment?: string
-  /** The file that `orrery experiment preview` wrote, relative to the experiment's own. */
+  /** The file that `orrery experiment preview` wrote, relative to the experiment's own, or to your page if that is inline. */
   readonly preview?: string
   /** A link created with Share. */
   readonly link?: string
@@ -116,7 +116,10 @@ export interface ClusterAttributes {
    * room at the right.
    */
   readonly dock?: boolean | "right" | "bottom"
-  /** Carries the cluster to the site's next page, in `sessionStorage`. Pages with the same value share a cluster. */
+  /**
+   * Carries the cluster to the site's next page, in `sessionStorage`. Pages with the same value share a cluster. An
+   * experiment keeps the reader's chosen values.
+   */
   readonly persist?: boolean | string
   /** Files for the terminal's home directory, separated by white space. Each is `URL` or `PATH=URL`. */
   readonly files?: string

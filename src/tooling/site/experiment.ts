@@ -1,0 +1,32 @@
+// The frame of an embedded experiment. It is built apart from the page, so that it has only what a figure needs.
+import { createHash } from "node:crypto"
+import { readFileSync } from "node:fs"
+import { basename, join } from "node:path"
+import tailwindcss from "@tailwindcss/vite"
+import type { Plugin } from "vite"
+import { root } from "../repository.ts"
+import type { NewFiles, SiteFiles } from "./files.ts"
+import { enginePath } from "./sandboxed.ts"
+import { classicWithStyle, type StyledScript } from "./scripts.ts"
+
+export const bundleFigure = (
+  entry: "frame.ts" | "single-file.tsx",
+  plugins: readonly Plugin[],
+): Promise<StyledScript> =>
+  classicWithStyle(join(root, "src/ui/embedded/experiment", entry), [...tailwindcss(), ...plugins])
+
+export async function experimentFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {
+  const { script, style } = await bundleFigure("frame.ts", plugins)
+  const path = `assets/experiment-frame-${createHash("sha256").update(script).digest("hex").slice(0, 8)}.js`
+  const tags = `<script defer src="./${path}" data-engine="${basename(enginePath(site))}"></script><style>${style}</style>`
+  const html = readFileSync(join(root, "frame.html"), "utf8")
+    // In a sandboxed frame the worker is a blob, which inherits this policy and may need WebAssembly.
+    .replace(/script-src [^;]*/, "script-src 'self' 'wasm-unsafe-eval'")
+    .replace('src="/browser-check.js"', 'src="./browser-check.js"')
+    .replace(/<script type="module".*/, "")
+    .replace("</head>", (end) => tags + end)
+  return [
+    [path, script],
+    ["experiment.html", html],
+  ]
+}
