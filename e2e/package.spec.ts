@@ -2,6 +2,7 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
+import { pathToFileURL } from "node:url"
 import { chromium, expect, test, type Page } from "@playwright/test"
 import { build, preview } from "vite"
 import { examText, scenarioOf, takeExam } from "../src/worker/fixtures/exam.ts"
@@ -88,6 +89,12 @@ test("the installed package knows which values passed a built-in experiment @lon
   writeFileSync(file, text.replaceAll("c5d2ca8c6c5bbbfa", "another"))
   const sheet = orrery(project, "grade", file, "--course", "experiment/course", "--json", "--no-cache")
   expect(JSON.parse(sheet).students).toMatchObject([{ work: [{ points: 0, recordedPoints: 1 }] }])
+})
+
+test("the installed package writes a figure as one file @long", async ({ page }) => {
+  orrery(project, "experiment", "preview", resolve("public/rollout/strategy.yaml"), "--out", "figure.html")
+  await page.goto(pathToFileURL(join(project, "figure.html")).href)
+  await expect(page.getByTestId("result-point").first()).toBeVisible()
 })
 
 if (isSampled(0, 4))

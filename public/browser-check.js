@@ -31,5 +31,6 @@
   message.textContent =
     "This browser is too old to run Orrery. Update it to at least Chrome 111, Edge 111, Firefox 128 or Safari 16.4."
   // The application does not start without its root element.
-  document.body.replaceChild(message, document.getElementById("root"))
+  var root = document.getElementById("root")
+  root.parentNode.replaceChild(message, root)
 })()

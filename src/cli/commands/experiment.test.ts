@@ -10,6 +10,11 @@ const guide = readFileSync("docs/authoring/experiments.md", "utf8")
 const folder = mkdtempSync(join(tmpdir(), "orrery-experiment-"))
 for (const [, name = "", text = ""] of guide.matchAll(/```yaml\n# (\S+)\n([^`]*)```/g))
   writeFileSync(join(folder, name), text)
+writeFileSync(join(folder, "index.html"), "<h1>My page</h1>")
+writeFileSync(
+  join(folder, "wide.yaml"),
+  readFileSync(join(folder, "period.yaml"), "utf8").replace("max: 15", "max: 201"),
+)
 afterAll(() => rmSync(folder, { recursive: true }))
 
 let output = ""
@@ -20,7 +25,7 @@ beforeEach(() => {
 })
 
 const argsOf = (line: string) =>
-  line.split(" ").map((word) => (/\.(yaml|json)$/.test(word) ? join(folder, word) : word))
+  line.split(" ").map((word) => (/\.(yaml|json|html)$/.test(word) ? join(folder, word) : word))
 const run = async (line: string) => experimentCommand.run(argsOf(line))
 
 test("the guide's commands work, and write the essay's preview @long", async () => {
@@ -46,4 +51,7 @@ test.each([
   ["run period.yaml --set size=1", "there is no setting size"],
   ["run missing.yaml", "missing.yaml"],
   ["preview period.yaml --out period.yaml", "--out must name a .json file"],
+  ["preview period.yaml --out missing/period.json", "does not exist; create it first"],
+  ["preview period.yaml --out index.html", "already exists and is not a figure"],
+  ["preview wide.yaml --out wide.html", "201 combinations, which is more than 200"],
 ])("refuses %s", (line, message) => expect(run(line)).rejects.toThrow(message))

@@ -1,19 +1,17 @@
-import { writeFileSync } from "node:fs"
 import { basename } from "node:path"
 import { openCatalogue } from "../../messages/catalogue.ts"
 import { describeHistory, runResultsText, secondsText } from "../../messages/history-text.ts"
 import { runForAuthor, type AuthorRun } from "../../world/experiments/author-run.ts"
 import { checkExperiment } from "../../world/experiments/check-experiment.ts"
-import { gridSize, valuesText } from "../../world/experiments/grid.ts"
-import { previewOf, storedRun, storedRunsMax, valuesToStore } from "../../world/experiments/store-runs.ts"
-import type { Experiment, ExperimentSource, FigureRun } from "../../world/experiments/contract.ts"
-import { writePreview } from "../../world/experiments/preview.ts"
+import { valuesText } from "../../world/experiments/grid.ts"
+import type { Experiment, ExperimentSource } from "../../world/experiments/contract.ts"
 import { loadExperimentSource, readExperiment, type ExperimentSetup } from "../../world/experiments/read-experiment.ts"
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
 import type { Command } from "../command.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
 import { tryAuthorFile } from "../author-files.ts"
+import { storeRuns } from "./experiment-preview.ts"
 import { siblingFiles } from "./sibling-files.ts"
 
 const usage = `Usage: orrery experiment run FILE [--set NAME=VALUE]... [--json]
@@ -33,7 +31,7 @@ preview stores the run of every value, so that a figure needs no simulator.
   --set NAME=VALUE  Change a setting; can be repeated
   --json            Print the run as JSON
   --seeds N         Number of seeds for each value (default: 3)
-  --out FILE        The JSON file to write
+  --out FILE        A .json file for an embed, or an .html file that shows the figure on its own
 
 Exits with 1 if a run or the check finds an error, and with 2 if the file is invalid.`,
   run(args) {
@@ -58,7 +56,10 @@ Exits with 1 if a run or the check finds an error, and with 2 if the file is inv
     const setup = read(source, {})
     openCatalogue()
     if (verb === "check") return check(source, integerFlag("seeds", values.seeds, 1, 100))
-    if (verb === "preview") return preview(source, setup.experiment, values.out)
+    if (verb === "preview") {
+      storeRuns(source, setup.experiment, values.out)
+      return 0
+    }
     return print(runForAuthor(read(source, parseSettings(values.set, setup.experiment))), values.json)
   },
 }
@@ -103,24 +104,6 @@ function check(source: ExperimentSource, seeds: number): number {
   for (const warning of warnings) console.error(`warning: ${warning}`)
   if (errors.length === 0) console.log(`${source.file}: ok`)
   return report(errors)
-}
-
-function preview(source: ExperimentSource, experiment: Experiment, out: string | undefined): number {
-  if (!out?.endsWith(".json")) throw new CliError("--out must name a .json file")
-  const runs: FigureRun[] = []
-  for (const values of valuesToStore(experiment.settings)) {
-    const run = storedRun(source, values)
-    if (run.problems.length > 0) return report(run.problems.map((problem) => `with ${valuesText(values)}: ${problem}`))
-    runs.push(run)
-  }
-  writeFileSync(out, writePreview(previewOf(source, experiment, runs)))
-  console.log(`Wrote ${out}`)
-  const size = gridSize(experiment.settings)
-  if (size > storedRunsMax)
-    console.error(
-      `warning: the settings have ${size} combinations, which is more than ${storedRunsMax}. ${runs.length} are stored, and readers load the simulator for the others`,
-    )
-  return 0
 }
 
 function report(errors: readonly string[]): number {

@@ -21,7 +21,7 @@ interface Manifest {
   readonly license?: string
 }
 
-/** Packages that reach every product without being imported: generators copy from them, or the build copies a file. */
+/** Packages that reach the engine without being imported: generators copy from them, or the build copies a file. */
 const copiedPackages: readonly string[] = ["kubernetes-models", "@kubernetes-models/apimachinery", "quickjs-wasi"]
 
 const noticeFile = /^(licen[cs]e|copying|copyright|notice|third[-_]?party)(?!.*\.([cm]?[jt]s|json|map)$)/i
@@ -30,8 +30,8 @@ const besideThis = (path: string): string => fileURLToPath(new URL(path, import.
 const readText = (path: string): string => readFileSync(path, "utf8").replaceAll("\r\n", "\n").trimEnd()
 
 /** Orrery's notice, then those of the packages in `directories` and of the works in them, sorted by name. */
-export function noticesFor(directories: Iterable<string>): readonly Notice[] {
-  const packages = [...directories, ...copiedPackages.map(installedPackage)].map(packageNotice)
+export function noticesFor(directories: Iterable<string>, { hasEngine = true } = {}): readonly Notice[] {
+  const packages = [...directories, ...(hasEngine ? copiedPackages.map(installedPackage) : [])].map(packageNotice)
   const notices = [...packages, ...packages.flatMap(({ name }) => embeddedNotices(name))]
   const byTitle = new Map(notices.map((notice) => [titleOf(notice).toLowerCase(), notice]))
   const sorted = [...byTitle].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, notice]) => notice)

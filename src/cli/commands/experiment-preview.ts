@@ -1,0 +1,89 @@
+// `orrery experiment preview`.
+import { spawnSync } from "node:child_process"
+import { readFileSync, writeFileSync } from "node:fs"
+import { join } from "node:path"
+import { figureFile, figureViewerName, isFigureFile, type FigureViewer } from "../../tooling/figure-file.ts"
+import { contentLimits } from "../../worker/protocol/embed-files.ts"
+import type { Experiment, ExperimentSource } from "../../world/experiments/contract.ts"
+import { gridSize, valuesText } from "../../world/experiments/grid.ts"
+import { writePreview } from "../../world/experiments/preview.ts"
+import { previewOf, storedRun, storedRunsMax, valuesToStore } from "../../world/experiments/store-runs.ts"
+import { CliError } from "../errors.ts"
+import { checkOutputFile } from "../record-target.ts"
+import { isClone, packageRoot } from "../site/built-site.ts"
+
+const fewerValues = "Give a slider a larger step or a shorter range, or remove a setting"
+
+export function storeRuns(source: ExperimentSource, experiment: Experiment, out: string | undefined): void {
+  if (out?.endsWith(".json")) writeJson(source, experiment, out)
+  else if (out?.endsWith(".html")) writeHtml(source, experiment, out)
+  else throw new CliError("--out must name a .json file for an embed, or an .html file that works on its own")
+}
+
+function writeJson(source: ExperimentSource, experiment: Experiment, out: string): void {
+  // A preview that is damaged, for example by a merge conflict, may be replaced too.
+  checkOutputFile("--out", out, "a preview", (text) => text.includes('"checksum"') && text.includes('"experiment"'))
+  const bytes = write(out, computePreview(source, experiment))
+  const excess = excessOf(experiment)
+  if (excess !== undefined)
+    console.error(
+      `warning: ${excess}. ${valuesToStore(experiment.settings).length} are stored, and readers load the simulator for the others`,
+    )
+  if (bytes > contentLimits.fileBytes)
+    console.error(
+      `warning: ${out} is larger than the limit of ${contentLimits.fileBytes / 1e6} MB for a file. ${fewerValues}`,
+    )
+}
+
+function writeHtml(source: ExperimentSource, experiment: Experiment, out: string): void {
+  checkOutputFile("--out", out, "a figure", isFigureFile)
+  const excess = excessOf(experiment)
+  if (excess !== undefined)
+    throw new CliError(
+      `${excess}, and an HTML file must hold them all. ${fewerValues}. Or write a .json file for an embed, which simulates the rest`,
+    )
+  const viewer = loadViewer()
+  write(out, figureFile(viewer, experiment.title || source.file, computePreview(source, experiment)))
+}
+
+function excessOf({ settings }: Experiment): string | undefined {
+  const size = gridSize(settings)
+  return size > storedRunsMax
+    ? `the settings have ${size} combinations, which is more than ${storedRunsMax}`
+    : undefined
+}
+
+/** Returns the number of bytes. */
+function write(out: string, text: string): number {
+  const bytes = Buffer.byteLength(text)
+  writeFileSync(out, text)
+  console.log(`Wrote ${out} (${Math.ceil(bytes / 1000)} kB)`)
+  return bytes
+}
+
+function computePreview(source: ExperimentSource, experiment: Experiment): string {
+  const runs = valuesToStore(experiment.settings).map((values, i, all) => {
+    showProgress(`Running ${i + 1} of ${all.length}`)
+    const run = storedRun(source, values)
+    showProgress("")
+    if (run.problems.length === 0) return run
+    throw new CliError(run.problems.map((problem) => `with ${valuesText(values)}: ${problem}`).join("\n"), 1)
+  })
+  return writePreview(previewOf(source, experiment, runs))
+}
+
+/** Replaces the terminal's last line. */
+function showProgress(text: string): void {
+  if (process.stderr.isTTY) process.stderr.write(`\r\u001B[K${text}`)
+}
+
+function loadViewer(): FigureViewer {
+  if (!isClone) return JSON.parse(readFileSync(join(packageRoot, "lib/cli", figureViewerName), "utf8")) as FigureViewer
+  const { status, stdout } = spawnSync(process.execPath, [join(packageRoot, "src/tooling/figure-viewer.ts")], {
+    stdio: ["ignore", "pipe", "inherit"],
+    encoding: "utf8",
+    maxBuffer: Infinity,
+  })
+  if (status !== 0) throw new CliError("the figure's script failed to build; see the errors above", 1)
+  return JSON.parse(stdout) as FigureViewer
+}
