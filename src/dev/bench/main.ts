@@ -6,6 +6,7 @@ import { resolve } from "node:path"
 import { parseArgs } from "node:util"
 import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
+import { figures } from "./benches/figures.ts"
 import { firstVisit } from "./benches/first-visit.ts"
 import { liveClass } from "./benches/live-class.ts"
 import { term } from "./benches/term.ts"
@@ -42,6 +43,7 @@ const benches: readonly Bench[] = [
   ...pageCpu,
   ...page,
   ...embeds,
+  ...figures,
   ...opening,
   ...incidents,
   ...incidentEngine,
