@@ -100,9 +100,9 @@ function connect(controller: ExperimentController, seed: number): void {
 const borderHeight = 2
 
 function render(root: HTMLElement, controller: ExperimentController): void {
-  const main = root.appendChild(document.createElement("main"))
-  main.className = "h-screen overflow-y-auto [scrollbar-width:none]"
-  const content = main.appendChild(document.createElement("div"))
+  const scroller = root.appendChild(document.createElement("div"))
+  scroller.className = "h-screen overflow-y-auto [scrollbar-width:none]"
+  const content = scroller.appendChild(document.createElement("div"))
   // A sandboxed frame cannot open tabs.
   const sandboxUrl = origin === "null" ? undefined : siteUrl("./")
   flushSync(() =>
