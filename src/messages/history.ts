@@ -128,6 +128,7 @@ export const experimentMessages = {
   met: "Met",
   unmet: "Not met",
   invalid: "This experiment cannot run.",
+  failedRun: "The run with these settings has failed.",
   stopped: "The simulator has stopped.",
   noValue: "no value",
   atLeast: "at least {{value}}",

@@ -66,8 +66,12 @@ function computePreview(source: ExperimentSource, experiment: Experiment): strin
     showProgress(`Running ${i + 1} of ${all.length}`)
     const run = storedRun(source, values)
     showProgress("")
-    if (run.problems.length === 0) return run
-    throw new CliError(run.problems.map((problem) => `with ${valuesText(values)}: ${problem}`).join("\n"), 1)
+    const problems = run.problems.map((problem) => `with ${valuesText(values)}: ${problem}`)
+    const isFirst = experiment.settings.every(({ name, initial }) => values[name] === initial)
+    if (isFirst && problems.length > 0) throw new CliError(problems.join("\n"), 1)
+    // Kubernetes rejects some combinations, and the figure then shows its message.
+    for (const problem of problems) console.error(`warning: ${problem}`)
+    return run
   })
   return writePreview(previewOf(source, experiment, runs))
 }

@@ -39,6 +39,11 @@ test("Pods that never become ready count as a minute", () => {
   expect(warmUpOf(unready)).toBe(seconds(62))
 })
 
+test("a value whose Pods never become ready does not delay the others", () => {
+  const pod = podWith("web", { resources: { requests: { cpu: "{{ n * 3 }}" } } })
+  expect(warmUpOf(sourceWith([pod]))).toBeLessThan(seconds(10))
+})
+
 test("the delays of two settings add up", () => {
   const pod = podWith(
     "web",

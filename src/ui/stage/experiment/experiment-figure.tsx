@@ -96,7 +96,7 @@ function Figure({
       <FigureSentence
         {...{ experiment, results, run, first }}
         width={width - padding}
-        status={problems.length > 0 ? t("experiment>invalid") : waiting}
+        status={problems.length > 0 ? t(current ? "experiment>failedRun" : "experiment>invalid") : waiting}
       />
       <div
         className={`grid shrink-0 gap-x-4 gap-y-1 ${isWide || settings.length < 2 ? "auto-cols-fr grid-flow-col" : "grid-cols-2 *:odd:last:col-span-2"}`}
@@ -155,7 +155,7 @@ function Figure({
           <div className="absolute inset-x-0 bottom-0 max-h-full overflow-y-auto bg-canvas">
             <ExperimentProblems
               problems={problems}
-              onRetry={run && state.problems.length === 0 ? undefined : () => controller.retry()}
+              onRetry={(run || current?.isStored) && state.problems.length === 0 ? undefined : () => controller.retry()}
             />
           </div>
         )}

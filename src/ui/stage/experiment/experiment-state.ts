@@ -15,6 +15,8 @@ import type { SweepPoint } from "./sweep-axis.ts"
 export interface KeptRun extends FigureRun {
   /** The fragment that opens it in the sandbox, once the reader has asked for that. */
   readonly link?: string | undefined
+  /** It comes from a preview, so running it again would not help. */
+  readonly isStored?: true
   /** It may be out of date, and is shown until this engine has run it. */
   readonly isProvisional?: true
 }
@@ -53,7 +55,9 @@ export function nextRun({ experiment, values, runs, wantsLink }: ExperimentState
   })
   if (missing) return { values: missing }
   const chosen = runs.get(runKey(values))
-  return chosen?.status === "done" && chosen.seeds < figureSeeds ? { values, seedOffset: chosen.seeds } : undefined
+  return chosen?.status === "done" && !chosen.isStored && chosen.seeds < figureSeeds
+    ? { values, seedOffset: chosen.seeds }
+    : undefined
 }
 
 /** The known results along one setting, while the others keep their chosen values. */

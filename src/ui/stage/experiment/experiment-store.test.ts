@@ -129,7 +129,7 @@ describe("stored runs", () => {
     controller.requestLink()
     await answer()
     await answer()
-    expect([log(), kept(4)]).toEqual([["read", 4], { ...runs[3], link: "link" }])
+    expect([log(), kept(4)]).toEqual([["read", 4], { ...runs[3], isStored: true, link: "link" }])
   })
 
   test("of other files are dropped when the engine has its first result", async () => {

@@ -76,7 +76,10 @@ export class ExperimentController {
 
   showPreview({ experiment, runs, madeFrom }: ExperimentPreview): void {
     if (this.store.getState().experiment) return
-    this.#show(experiment, runs)
+    this.#show(
+      experiment,
+      runs.map((run) => ({ ...run, isStored: true })),
+    )
     if (!madeFrom) this.distrustPreview()
   }
 
