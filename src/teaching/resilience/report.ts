@@ -1,5 +1,5 @@
 import type { Saved } from "../../core/sim/recording.ts"
-import type { ClusterHistory } from "../../world/history/contract.ts"
+import type { FigureHistory } from "../../world/history/figure-history.ts"
 
 export type DisruptionName = "rollout" | "drain" | "node-loss" | "zone-loss"
 
@@ -35,7 +35,7 @@ export interface DisruptionResult {
   /** Whether a database lost its data. `problems` says which. */
   readonly lostData: boolean
   /** What happened in a run that got stuck, or else in the one with the lowest availability. */
-  readonly history: ClusterHistory | undefined
+  readonly history: FigureHistory | undefined
   /** Largest first. */
   readonly losses: readonly Loss[]
   /** Problems other than failed requests, such as a drain that never finishes. */

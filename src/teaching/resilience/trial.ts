@@ -9,15 +9,15 @@ import { requestsPerSecond, type Serving } from "./deploy.ts"
 import type { Disruption, Plan } from "./disruptions.ts"
 import { dataLossesAfter, problemsAfter } from "./problems.ts"
 import type { Loss } from "./report.ts"
-import type { ClusterHistory, TrafficLane } from "../../world/history/contract.ts"
-import { foldHistory } from "../../world/history/fold.ts"
+import type { TrafficLane } from "../../world/history/contract.ts"
+import { figureHistory, type FigureHistory } from "../../world/history/figure-history.ts"
 import { toSeconds } from "../../world/history/intervals.ts"
 import { readHistory, findStory } from "../../world/history/read-history.ts"
 
 /** One plan of a disruption on one seed. */
 export interface Trial {
   readonly measurements: readonly Measurement[]
-  readonly history: ClusterHistory | undefined
+  readonly history: FigureHistory | undefined
   readonly stuck: boolean
   readonly dataLosses: readonly string[]
   readonly problems: readonly string[]
@@ -109,7 +109,7 @@ export function runTrial(serving: Serving, disruption: Disruption, plan: Plan): 
   return {
     history:
       history &&
-      foldHistory({
+      figureHistory({
         ...history,
         traffic: history.traffic.flatMap((lane) => namedAfterService(lane, serving, running)),
       }),

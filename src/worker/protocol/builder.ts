@@ -3,7 +3,7 @@ import type { FileProblem, ScenarioFile } from "../../world/cluster/scenario-fil
 import type { Files } from "../../teaching/lessons/contract.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Saved } from "./time.ts"
-import type { ClusterHistory } from "../../world/history/contract.ts"
+import type { FigureHistory } from "../../world/history/figure-history.ts"
 import type { LazyResult } from "../../world/cluster/lazy-repairs.ts"
 
 export type { LazyResult }
@@ -87,7 +87,7 @@ export interface CheckRun {
   /** The Pods that are not ready at the end, as "default/web-0 (node-1)". Those of `kube-system` come last. */
   readonly unreadyPods: readonly string[]
   /** Only the runs on the first seed have one. */
-  readonly history?: ClusterHistory
+  readonly history?: FigureHistory
 }
 
 export type DraftCheckResponse =

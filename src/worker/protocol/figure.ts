@@ -1,4 +1,6 @@
 export { chooseRows, rowIn } from "../../world/figures/choose-rows.ts"
+export { drawHistory } from "../../world/figures/draw-history.ts"
+export { TimeFrame } from "../../world/figures/frame.ts"
 export type {
   BinItem,
   BinsRow,

@@ -1,6 +1,9 @@
 import type { ClusterHistory, HistoryAction, Interval } from "../../world/history/contract.ts"
+import type { FigureHistory } from "../../world/history/figure-history.ts"
 
+export type { CountOverTime, FigureHistory } from "../../world/history/figure-history.ts"
 export type { MarkType } from "../../world/cluster/journal/journal.ts"
+export { shifted } from "../../world/history/intervals.ts"
 export {
   failedRequestCount,
   type ClusterHistory,
@@ -36,7 +39,7 @@ export type HistoryFacts =
 /** One of two branches that are shown side by side. The older one comes first. */
 export interface BranchHistory {
   readonly branch: number
-  readonly history: ClusterHistory
+  readonly history: FigureHistory
   readonly axis: Interval
   /** Set if a scenario's clock started at different times on the two branches. The axes then count from there. */
   readonly origin?: number

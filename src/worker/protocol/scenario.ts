@@ -5,7 +5,7 @@ import type { ScenarioInput } from "../../world/scenarios/inputs.ts"
 import type { Reason } from "../../teaching/why/contract.ts"
 import { valueMax } from "../../teaching/lessons/progress.ts"
 import type { Panel, PanelContent } from "../../teaching/lessons/panels/contract.ts"
-import type { ClusterHistory } from "../../world/history/contract.ts"
+import type { FigureHistory } from "../../world/history/figure-history.ts"
 
 export { outageInterval, recoveryTime, stages, type OwnOutagesView } from "../../world/scenarios/incident/contract.ts"
 export { pagingAlertsOf, reportOf } from "../../world/scenarios/incident/paging.ts"
@@ -86,7 +86,9 @@ export interface GoalReport extends GoalDiagnosis {
   /** Set if a question with `wantsComparison` may get more. */
   readonly canCompare?: true
   /** What happened in the copy in which the goal's test ran. */
-  readonly trial?: ClusterHistory
+  readonly trial?: FigureHistory
+  /** The failed trial of the learner's previous attempt. */
+  readonly earlierTrial?: FigureHistory
 }
 
 export interface Diagnosed extends GoalReport {

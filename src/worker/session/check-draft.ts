@@ -11,7 +11,7 @@ import type { CheckRun, DraftFiles } from "../protocol/builder.ts"
 import { filesOf } from "./inspect-draft.ts"
 import { goalTitle } from "../../core/base/goal-title.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
-import { foldHistory } from "../../world/history/fold.ts"
+import { figureHistory } from "../../world/history/figure-history.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
 import { tryLazyRepairs, type LazyResult } from "../../world/cluster/lazy-repairs.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
@@ -70,7 +70,7 @@ function runOnce(
     warnings: warnings.map((warning) => warningText(script, warning)),
     failedSteps: steps.filter(({ problem }) => problem !== "").map(({ name }) => name),
     unreadyPods,
-    ...(history && { history: foldHistory(history) }),
+    ...(history && { history: figureHistory(history) }),
   }
 }
 

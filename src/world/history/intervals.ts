@@ -2,6 +2,8 @@ import type { Interval } from "./contract.ts"
 
 export const toSeconds = (time: number): number => time / 1e6
 
+export const shifted = ({ from, until }: Interval, by: number): Interval => ({ from: from + by, until: until + by })
+
 export const overlaps = (a: Interval, b: Interval): boolean => a.from < b.until && b.from < a.until
 
 export const includesTime = ({ from, until }: Interval, at: number): boolean => from <= at && at <= until

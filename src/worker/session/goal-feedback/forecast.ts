@@ -7,7 +7,7 @@ import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
 import { diagnoseGoal } from "./diagnose-goal.ts"
-import type { ClusterHistory } from "../../../world/history/contract.ts"
+import type { FigureHistory } from "../../../world/history/figure-history.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy, keepTestCopies } from "./test-copies.ts"
 
@@ -19,9 +19,9 @@ export type Forecast =
   | {
       readonly diagnosis: GoalDiagnosis
       readonly retest: TestRecord | undefined
-      readonly trial: ClusterHistory | undefined
+      readonly trial: FigureHistory | undefined
       /** A forecast is cached, and a lesson can hide or show causes in the meantime. */
-      readonly trialWithoutCauses: ClusterHistory | undefined
+      readonly trialWithoutCauses: FigureHistory | undefined
     }
 
 /** A busy cluster is not followed to the horizon. */

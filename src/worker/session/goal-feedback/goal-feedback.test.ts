@@ -141,6 +141,22 @@ test("a failed test's history hides causes as the scenario says, unless a lesson
   }
 })
 
+test("a trial comes with that of the previous attempt, but not with a repetition of itself", async () => {
+  const steps = [
+    { run: "kubectl delete pod web", wait: "5s" },
+    { expect: "exists('Pod', 'spare')", within: "2s" },
+  ]
+  const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "pod('web').ready", test: steps }] })
+  await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(110))
+  const first = await reportAfter(page, until(300))
+  expect(first.trial).toBeDefined()
+  expect(first.earlierTrial).toBeUndefined()
+  const second = await reportAfter(page, run("kubectl run other --image=nginx:1.27"), until(340))
+  expect(second.earlierTrial).toEqual(first.trial)
+  await reportAfter(page, run("kubectl run spare --image=nginx:1.27"), until(400))
+  expect((await ask(page, { wantsTrial: true }))?.earlierTrial).toEqual(second.trial)
+})
+
 async function ask(page: FakePage, question: Partial<GoalQuestion>): Promise<GoalReport | undefined> {
   page.send({ type: "diagnose", id: 2, goal: "goal", ...question })
   await page.advance()

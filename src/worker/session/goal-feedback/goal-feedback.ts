@@ -9,6 +9,7 @@ import { diagnoseGoal, findingIn } from "./diagnose-goal.ts"
 import { forecast, latestTest, type Forecast } from "./forecast.ts"
 import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
+import { ShownTrials } from "./shown-trials.ts"
 import { taskStart } from "./task-start.ts"
 import { reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
@@ -35,12 +36,23 @@ export class GoalFeedback {
   readonly #state: SessionState
   /** By the attempt, and the goal's name. */
   readonly #forecasts = new WeakMap<Input, Map<string, Forecast | undefined>>()
+  readonly #trials = new ShownTrials()
 
   constructor(state: SessionState) {
     this.#state = state
   }
 
   async report(question: GoalQuestion): Promise<GoalReport> {
+    const report = await this.#report(question)
+    if (!report.trial) return report
+    const { history, policy } = this.#state
+    const { goal, wantsTrial: hasPassed = false } = question
+    const trial = { goal, history: report.trial, hasPassed, showsCauses: policy.can.seeCauses }
+    const earlierTrial = this.#trials.add(trial, history.receivedInputs)
+    return { ...report, ...(earlierTrial && { earlierTrial }) }
+  }
+
+  async #report(question: GoalQuestion): Promise<GoalReport> {
     const { observed, history, exam, policy } = this.#state
     const run = observed.scenarioRuns.view
     const goal = run?.goals.find(({ name }) => name === question.goal)

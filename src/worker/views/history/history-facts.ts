@@ -20,12 +20,14 @@ export interface HistorySource {
   readonly run: ScenarioRunView | undefined
 }
 
-export function viewHistory(
-  { kernel, inputs, run }: HistorySource,
-  range: HistoryRange,
-  filter: TrackFilter,
-): HistoryFacts {
-  const options = { ...filter, actions: [...userActions(kernel, inputs), ...actionsOfRun(kernel, run)] }
+export const actionsOf = ({ kernel, inputs, run }: HistorySource): ClusterHistory["actions"] => [
+  ...userActions(kernel, inputs),
+  ...actionsOfRun(kernel, run),
+]
+
+export function viewHistory(source: HistorySource, range: HistoryRange, filter: TrackFilter): HistoryFacts {
+  const { kernel, run } = source
+  const options = { ...filter, actions: actionsOf(source) }
   // Neither the cluster's start nor a scenario's setup is part of a story.
   // A fault that is injected by hand starts a scenario without any setup.
   const start = toSeconds(run?.startedAt !== undefined && run.startedAt > run.begunAt ? run.startedAt : headStart)

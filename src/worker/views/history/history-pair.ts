@@ -1,10 +1,11 @@
 import { outcomesOf } from "../../../world/cluster/outcomes.ts"
 import type { HistoryAction, Interval } from "../../../world/history/contract.ts"
-import { toSeconds } from "../../../world/history/intervals.ts"
-import { findStory } from "../../../world/history/read-history.ts"
+import { figureHistory } from "../../../world/history/figure-history.ts"
+import { shifted, toSeconds } from "../../../world/history/intervals.ts"
+import { findStory, readHistory } from "../../../world/history/read-history.ts"
 import type { TrackFilter } from "../../../world/history/tracks.ts"
 import type { BranchHistory, HistoryFacts, HistoryRange } from "../../protocol/history.ts"
-import { recent, viewHistory, type HistorySource } from "./history-facts.ts"
+import { actionsOf, recent, viewHistory, type HistorySource } from "./history-facts.ts"
 import { userActions } from "./user-actions.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { commandAction } from "../../../world/history/actions.ts"
@@ -15,8 +16,6 @@ export interface BranchSource extends HistorySource {
 
 const failedCommandsMax = 10
 const succeeded = "exit code 0"
-
-const shifted = ({ from, until }: Interval, by: number): Interval => ({ from: from + by, until: until + by })
 
 /** The histories of two branches on one axis. A zoom is in the older branch's time. */
 export function viewHistoryPair(
@@ -29,11 +28,11 @@ export function viewHistoryPair(
   const delay = clockDelay(older, newer)
   const axis = sharedAxis(older, newer, range, filter)
   const view = (source: BranchSource, interval: Interval): BranchHistory | undefined => {
-    const facts = viewHistory(source, { type: "zoom", interval }, filter)
-    if (facts.type !== "kept") return undefined
+    const history = readHistory(source.kernel, interval, { ...filter, actions: actionsOf(source) })
+    if (!history) return undefined
     return {
       branch: source.branch,
-      history: facts.history,
+      history: figureHistory(history),
       axis: interval,
       ...(delay !== 0 && { origin: toSeconds(source.run?.startedAt ?? 0) }),
       failedCommands: source === newer ? failedCommands(older, newer) : [],

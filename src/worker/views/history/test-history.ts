@@ -1,7 +1,6 @@
 import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import type { ClusterHistory } from "../../../world/history/contract.ts"
-import { foldHistory } from "../../../world/history/fold.ts"
+import { figureHistory, type FigureHistory } from "../../../world/history/figure-history.ts"
 import { toSeconds } from "../../../world/history/intervals.ts"
 import { readHistory } from "../../../world/history/read-history.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
@@ -11,7 +10,7 @@ import { viewScenarioRun, type ScenarioRunView } from "../../../world/scenarios/
  * What happened in the copy in which a goal was tested. Undefined if nothing changed or failed. The test's own steps and
  * Pods are left out, because they can give the answer away.
  */
-export function viewTestHistory(copy: Kernel, withoutCauses: boolean): ClusterHistory | undefined {
+export function viewTestHistory(copy: Kernel, withoutCauses: boolean): FigureHistory | undefined {
   const runner = runnerStateIn(copy)
   const test = runner?.runState?.testRun
   if (!runner || !test) return undefined
@@ -23,13 +22,13 @@ export function historyOfTest(
   begunAt: Micros,
   diagram: ScenarioRunView["diagram"],
   withoutCauses: boolean,
-): ClusterHistory | undefined {
+): FigureHistory | undefined {
   const { include, exclude = [] } = diagram ?? {}
   const window = { from: toSeconds(begunAt), until: toSeconds(copy.now) }
   const history = readHistory(copy, window, { include, withoutCauses, hiddenNamespaces: ["kube-system", ...exclude] })
   const lanes = history?.lanes.filter(({ name }) => !name.startsWith("orrery-test-")) ?? []
   const hasChanged = lanes.some(({ spans, failures }) => [...spans, ...failures].some(({ from }) => from > window.from))
   return history && (hasChanged || history.traffic.some(({ failed }) => failed > 0))
-    ? foldHistory({ ...history, lanes })
+    ? figureHistory({ ...history, lanes })
     : undefined
 }

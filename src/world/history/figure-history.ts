@@ -1,0 +1,37 @@
+import { groupBy } from "../../core/base/group.ts"
+import type { ClusterHistory, Lane } from "./contract.ts"
+import { foldHistory } from "./fold.ts"
+
+/** Each count holds until the next. */
+export type CountOverTime = readonly (readonly [at: number, count: number])[]
+
+/** A folded history, with what a comparison needs of the lanes that were left out. */
+export interface FigureHistory extends ClusterHistory {
+  readonly readyPods: CountOverTime
+  /** Nothing happened in them, but something may have in the other run. */
+  readonly quietLanes: readonly Lane[]
+}
+
+export function figureHistory(history: ClusterHistory): FigureHistory {
+  const folded = foldHistory(history)
+  const drawn = new Set(folded.lanes)
+  const stacked = new Set(folded.stacks?.map(({ group }) => group))
+  const quietLanes = history.lanes.filter((lane) => !drawn.has(lane) && !stacked.has(lane.group))
+  return { ...folded, readyPods: readyPodsIn(history), quietLanes }
+}
+
+function readyPodsIn({ from, until, lanes }: ClusterHistory): CountOverTime {
+  const changes = lanes
+    .flatMap(({ type, spans }) => (type === "pod" ? spans.filter(({ look }) => look === "ready") : []))
+    .flatMap((span) => [
+      { at: Math.max(from, span.from), by: 1 },
+      { at: span.until, by: -1 },
+    ])
+    .filter(({ at }) => at < until)
+    .toSorted((a, b) => a.at - b.at)
+  let count = 0
+  return [...groupBy([{ at: from, by: 0 }, ...changes], ({ at }) => String(at))].map(([at, own]) => {
+    count += own.reduce((sum, { by }) => sum + by, 0)
+    return [Number(at), count]
+  })
+}
