@@ -5,7 +5,9 @@ import type { Interval } from "../../../worker/protocol/history.ts"
 import type { RowBox } from "../figure/row-cursor.tsx"
 import { ActionLine, actionRowHeight } from "../history/action-line.tsx"
 import { fitLabel, labelWidth, placeActionLabels } from "../history/labels.ts"
+import { Playhead } from "../history/playhead.tsx"
 import { timeScale, type TimeScale } from "../history/scale.ts"
+import { useTimePointer } from "../history/use-time-pointer.ts"
 import { useSize } from "../use-size.ts"
 import { roundTicks, timeText } from "./amounts.ts"
 import { Bins } from "./bins-row.tsx"
@@ -14,7 +16,7 @@ import { Plot, StackedCount } from "./plot-row.tsx"
 import { RequestBars } from "./requests-row.tsx"
 import { RowHeading } from "./row-heading.tsx"
 import { bottomOf, placeRows, rowMetrics, type PlacedRow, type RowPlan, type RowProps } from "./row-plan.ts"
-import { RunReader } from "./run-reader.tsx"
+import { RunReader, type RunClock } from "./run-reader.tsx"
 
 interface Props {
   /** What a screen reader calls it. */
@@ -27,16 +29,24 @@ interface Props {
   readonly band?: (Interval & { readonly label: string }) | undefined
   /** By default, the height that the rows need. */
   readonly height?: number
+  readonly clock?: RunClock
 }
 
 /** The room for the labels of a vertical scale, and for the first run's name. */
 export const gutter = 50
 const axisHeight = 16
 
+/** The heights to which a chart of two runs can shrink and stretch. */
+export function heightRange(rows: readonly RowPlan[]): { readonly minHeight: number; readonly maxHeight: number } {
+  const heightAt = (room: number): number => actionRowHeight + bottomOf(placeRows(rows, true, room)) + axisHeight
+  return { minHeight: heightAt(0), maxHeight: heightAt(Infinity) + actionRowHeight }
+}
+
 /** One run over time, with a faint copy of another under or behind each row. */
-export function RunChart({ name, run, first, rows, axis, band, height }: Props): ReactNode {
+export function RunChart({ name, run, first, rows, axis, band, height, clock = {} }: Props): ReactNode {
   const [width, ref] = useSize("clientWidth")
   const scale = timeScale(axis, width, gutter)
+  const { selection, handlers } = useTimePointer(scale, clock)
   const isTimed = rows.some(({ sample }) => sample.type !== "bins")
   const labelsOf = ({ actions }: Drawing, rowsMax: number): ReturnType<typeof placeActionLabels> =>
     placeActionLabels(
@@ -44,7 +54,8 @@ export function RunChart({ name, run, first, rows, axis, band, height }: Props):
       scale.right,
       rowsMax,
     )
-  const actionRows = 1 + Math.max(0, ...labelsOf(first?.run ?? run, 2).map(({ row }) => row))
+  const actionRowsMax = height !== undefined && height < heightRange(rows).minHeight + 2 * actionRowHeight ? 1 : 2
+  const actionRows = 1 + Math.max(0, ...labelsOf(first?.run ?? run, actionRowsMax).map(({ row }) => row))
   const [top, below] = isTimed ? [actionRows * actionRowHeight, axisHeight * (band ? 2 : 1)] : [0, 0]
   const placed = placeRows(rows, first !== undefined, height && height - top - below)
   const axisTop = top + bottomOf(placed.filter(({ sample }) => sample.type !== "bins"))
@@ -59,7 +70,13 @@ export function RunChart({ name, run, first, rows, axis, band, height }: Props):
   })
   return (
     <div ref={ref} className="history run-chart relative" data-testid="run-chart" translate="no" dir="ltr">
-      <svg aria-hidden="true" width="100%" height={top + bottomOf(placed) + below}>
+      <svg
+        aria-hidden="true"
+        width="100%"
+        height={top + bottomOf(placed) + below}
+        className={clock.onTime && "cursor-pointer touch-pan-y"}
+        {...handlers}
+      >
         {isTimed && band && <TimeBand band={band} scale={scale} top={top} bottom={axisTop + below} />}
         {isTimed &&
           labelsOf(run, actionRows).map((action, i) => (
@@ -83,12 +100,21 @@ export function RunChart({ name, run, first, rows, axis, band, height }: Props):
             </g>
           )
         })}
-        {isTimed && <TimeTicks scale={scale} y={axisTop} />}
+        {isTimed && <TimeTicks scale={scale} y={axisTop} clock={clock} />}
+        <Playhead at={clock.playhead} scale={scale} top={top} bottom={axisTop} />
+        {selection && <rect {...selection} height={axisTop} className="fill-accent/20" />}
       </svg>
       {shown.map((props) => (
         <RowHeading key={props.place.sample.key} {...props} top={topOf(props.place)} firstName={first?.name ?? ""} />
       ))}
-      <RunReader name={name} run={run} keys={rows.map(({ sample }) => sample.key)} scale={scale} boxOf={boxOf} />
+      <RunReader
+        name={name}
+        run={run}
+        keys={rows.map(({ sample }) => sample.key)}
+        scale={scale}
+        clock={clock}
+        boxOf={boxOf}
+      />
     </div>
   )
 }
@@ -115,13 +141,15 @@ function Row(props: RowProps<FigureRow>): ReactNode {
 function TimeTicks({
   scale: { axis, x, left, right },
   y,
+  clock,
 }: {
   readonly scale: TimeScale
   readonly y: number
+  readonly clock: RunClock
 }): ReactNode {
   const count = Math.min(8, Math.floor((right - left) / 52) + 1)
-  return roundTicks(axis.from, axis.until, count, [5, 10, 15, 30, 60, 120, 300]).map((at) => {
-    const text = timeText(at, axis.until - axis.from)
+  return roundTicks(axis.from, axis.until, count, [5, 10, 15, 30, 60, 120, 300, 600, 1_200]).map((at) => {
+    const text = clock.timeText?.(at) ?? timeText(at, axis.until - axis.from)
     return (
       <g key={at} className="run-note">
         <path d={`M${x(at)} ${y - 3}v4`} className="stroke-line-strong" />

@@ -9,8 +9,18 @@ import { figureText } from "../figure/text.ts"
 import { describeRows } from "../history/describe-rows.ts"
 import { readAt, type RowReading } from "../history/readings.ts"
 import type { TimeScale } from "../history/scale.ts"
+import { zoomAround, type TimeHandlers } from "../history/use-time-pointer.ts"
 import { timeText } from "./amounts.ts"
 import { runReadings } from "./readings.ts"
+
+/** For a run whose times are those of a cluster that the user can rewind. */
+export interface RunClock extends TimeHandlers {
+  /** By default, times are in seconds. */
+  readonly timeText?: ((at: number) => string) | undefined
+  readonly playhead?: number | undefined
+  /** The end of the run, which can be before that of the axis. */
+  readonly until?: number
+}
 
 /** The rows of a run that have these keys, in words. */
 export function describeRun(
@@ -18,9 +28,12 @@ export function describeRun(
   run: Drawing,
   keys: readonly string[],
   axis: Interval,
+  clockText?: RunClock["timeText"],
 ): { readonly readings: readonly RowReading[]; readonly description: FigureDescription } {
-  const readings = runReadings({ ...run, rows: run.rows.filter(({ key }) => keys.includes(key)) }, axis)
-  const words = { t: figureText, timeText: (at: number) => timeText(at, axis.until - axis.from) }
+  const inSeconds = runReadings({ ...run, rows: run.rows.filter(({ key }) => keys.includes(key)) }, axis)
+  // A row's own summary gives its times in seconds.
+  const readings = clockText ? inSeconds.map(({ summary: _summary, ...reading }) => reading) : inSeconds
+  const words = { t: figureText, timeText: clockText ?? ((at: number) => timeText(at, axis.until - axis.from)) }
   return { readings, description: describeRows(name, axis, readings, words, readings.length) }
 }
 
@@ -29,13 +42,16 @@ interface Props {
   readonly run: Drawing
   readonly keys: readonly string[]
   readonly scale: TimeScale
+  readonly clock: RunClock
   readonly boxOf: (key: string) => RowBox
 }
 
 /** A run's chart for the keyboard and for screen readers. */
-export function RunReader({ name, run, keys, scale: { axis, x }, boxOf }: Props): ReactNode {
-  const { readings, description } = describeRun(name, run, keys, axis)
-  const timeOf = ({ at }: Cursor): string => timeText(at, axis.until - axis.from)
+export function RunReader({ name, run, keys, scale: { axis, x }, clock, boxOf }: Props): ReactNode {
+  const { playhead, onTime, onZoom, until = axis.until } = clock
+  const extent = { from: axis.from, until }
+  const { readings, description } = describeRun(name, run, keys, extent, clock.timeText)
+  const timeOf = ({ at }: Cursor): string => clock.timeText?.(at) ?? timeText(at, axis.until - axis.from)
   const linesAt = ({ row, at }: Cursor): readonly string[] =>
     readings.filter(({ key }) => key === row).flatMap((reading) => [reading.name, ...readAt(reading, at)])
   return (
@@ -43,8 +59,11 @@ export function RunReader({ name, run, keys, scale: { axis, x }, boxOf }: Props)
       name={name}
       description={description}
       rows={readings}
-      {...axis}
-      start={axis.from}
+      {...extent}
+      start={playhead ?? axis.from}
+      onEnter={onTime && (({ at }) => onTime(at))}
+      enterText={onTime && figureText("enter>rewind")}
+      onZoom={onZoom && (({ at }) => onZoom(zoomAround(axis, at)))}
       textAt={(cursor) => [timeOf(cursor), ...linesAt(cursor)].join(". ")}
       drawAt={(cursor) => (
         <RowCursor
