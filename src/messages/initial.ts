@@ -24,6 +24,7 @@ import { app, dock, failure, field, late, palette, theme } from "./page.ts"
 import { refused } from "./refused.ts"
 import { entranceLabels } from "./entrance-labels.ts"
 import { resilience } from "./resilience.ts"
+import { runFigureMessages } from "./run-figure.ts"
 import { savedWork } from "./saved-work.ts"
 import { scenario } from "./scenario.ts"
 import { share } from "./share.ts"
@@ -91,6 +92,7 @@ export const initialMessages = {
   explorer,
   inspector,
   resilience,
+  runFigure: runFigureMessages,
   savedWork,
   scenario,
   exam,

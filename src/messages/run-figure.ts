@@ -1,0 +1,35 @@
+/** The result of a run, or of two, above its figure. */
+export const runFigureMessages = {
+  requests: {
+    now: "{{first}}, now {{second}}",
+    named: "{{first}} {{firstWhere}}, and {{second}} {{where}}",
+    same: "{{first}} in each run",
+    none: "none",
+    neither: "No requests failed in either run",
+    unsent: "No requests were sent",
+    noneSent: "none were sent",
+    errors: "This time, {{failed}} ({{errors}})",
+  },
+  pods: {
+    single: "Ready Pods {{trend}}",
+    named: "Ready Pods {{first}} {{firstWhere}}, and {{second}} {{where}}",
+    same: "Ready Pods {{first}} in each run",
+  },
+  trend: {
+    steady: "stayed at {{from}}",
+    surge: "never fell below {{from}}",
+    rise: "rose from {{from}} to {{to}}",
+    dip: "fell from {{from}} to {{to}} for {{time}}",
+    fall: "fell from {{from}} to {{to}} for at least {{time}}",
+  },
+  before: "before",
+  now: "this time",
+  onBranch: "on “{{name}}”",
+  within: "in the first {{time}}",
+  sinceFork: "in {{time}}",
+  whole: "Over all {{time}} {{where}}: {{results}}",
+  nothingShared: "The two runs have no time in common yet",
+  over: "“{{name}}”, over a faint copy of “{{first}}”",
+  legend: "Click to rewind, or drag to zoom.",
+  fullHistory: "Full History",
+} as const
