@@ -5,7 +5,7 @@ export const comparison = {
   none: "There is only one branch. Rewind and make a change to create another, then compare them here.",
   with: "Compare “{{name}}” with",
   at: "Both shown at {{clock}}. They diverge at {{fork}}.",
-  ready: "Ready Pods over time, excluding kube-system",
+  ready: "Ready Pods, excluding kube-system",
   same: "The branches have no differences at this time.",
   notFound: "No differences match “{{search}}”.",
   differences_one: "{{count}} object differs",
@@ -16,11 +16,4 @@ export const comparison = {
   onlyIn: "only in “{{name}}”",
   absent: "absent",
   open: "Show {{key}}",
-  course: {
-    steady_one: "“{{name}}”: {{from}} ready Pod throughout.",
-    steady_other: "“{{name}}”: {{from}} ready Pods throughout.",
-    dip: "“{{name}}”: {{from}} → {{to}} ready for {{span}}.",
-    dipOpen: "“{{name}}”: {{from}} → {{to}} ready for {{span}}, not yet recovered.",
-    rise: "“{{name}}”: {{from}} → {{to}} ready.",
-  },
 } as const

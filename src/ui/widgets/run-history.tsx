@@ -1,46 +1,28 @@
-import { List } from "lucide-react"
-import { useState, type ReactNode } from "react"
-import type { ClusterHistory } from "../../worker/protocol/history.ts"
-import { Button } from "./button.tsx"
-import { HistoryChart } from "./history/history-chart.tsx"
-import { FailedRequests, HistoryLegend } from "./history/history-legend.tsx"
+import type { ReactNode } from "react"
 import { HistorySentences } from "./history/history-sentences.tsx"
-import { useText } from "./text.ts"
+import { RunFigure } from "./run-figure/run-figure.tsx"
+import type { Run } from "./run-figure/run-finding.ts"
+
+type FinishedRun = Omit<Run, "origin">
 
 interface Props {
-  readonly title: string
-  readonly history: ClusterHistory
-  /** The length of the axis, to line it up with another run's. */
-  readonly seconds?: number
+  readonly run: FinishedRun
+  readonly first?: FinishedRun | undefined
 }
 
-/** The history of a finished run in a copy of a cluster, as a chart or as text. Its times count from its start. */
-export function RunHistory({ title, history, seconds = history.until - history.from }: Props): ReactNode {
-  const t = useText()
-  const [isText, setIsText] = useState(false)
-  const { from } = history
-  return (
-    <figure aria-live="off" className="grid min-w-0 grid-cols-1 gap-1 text-small" data-testid="run-history">
-      <figcaption className="flex flex-wrap items-center gap-x-2">
-        <span className="mr-auto font-medium">{title}</span>
-        <FailedRequests history={history} />
-        <Button
-          icon={List}
-          aria-pressed={isText}
-          className="aria-pressed:text-accent"
-          onClick={() => setIsText(!isText)}
-        >
-          {t("history>asText")}
-        </Button>
-      </figcaption>
-      {isText ? (
-        <HistorySentences history={history} origin={from} />
-      ) : (
-        <>
-          <HistoryChart name={title} history={history} origin={from} axis={{ from, until: from + seconds }} />
-          <HistoryLegend histories={[history]} />
-        </>
-      )}
-    </figure>
-  )
-}
+const fromItsStart = (run: FinishedRun): Run => ({ ...run, origin: run.history.from })
+
+/** The figure of a finished run in a copy of a cluster. Each run's times count from its own start. */
+export const RunHistory = ({ run, first }: Props): ReactNode => (
+  <div
+    className="min-w-0 rounded-card border border-line bg-canvas px-2 pt-1.5 [--backdrop:var(--canvas)]"
+    data-testid="run-history"
+  >
+    <p className="text-small text-muted">{run.name}</p>
+    <RunFigure
+      run={fromItsStart(run)}
+      first={first && fromItsStart(first)}
+      details={<HistorySentences history={run.history} origin={run.history.from} />}
+    />
+  </div>
+)

@@ -108,7 +108,6 @@ function Results({ runs }: { readonly runs: readonly CheckRun[] }): ReactNode {
   const warnings = (complete[0]?.warnings ?? []).filter((warning) =>
     complete.every((run) => run.warnings.some((each) => each.split(":")[0] === warning.split(":")[0])),
   )
-  const longest = Math.max(1, ...runs.map(({ history }) => (history ? history.until - history.from : 0)))
   const unsolved = runs.find(({ isSolved, verdict }) => isSolved && verdict === "failed")
   return (
     <>
@@ -163,18 +162,21 @@ function Results({ runs }: { readonly runs: readonly CheckRun[] }): ReactNode {
           </ul>
         </div>
       )}
-      {runs.map(
-        ({ history, isSolved }, i) =>
-          history && (
-            <RunHistory
-              key={i}
-              title={t(isSolved ? "check>solved" : "check>idle")}
-              history={history}
-              seconds={longest}
-            />
-          ),
-      )}
+      <CheckFigure runs={runs} />
     </>
+  )
+}
+
+/** The run with the solution, over the one without it. Only the first seed's runs have a history. */
+function CheckFigure({ runs }: { readonly runs: readonly CheckRun[] }): ReactNode {
+  const [idle, solved] = [false, true].map((isSolved) => runs.find((run) => run.isSolved === isSolved)?.history)
+  if (!idle) return null
+  if (!solved) return <RunHistory run={{ name: t("check>idle"), history: idle }} />
+  return (
+    <RunHistory
+      run={{ name: t("check>solved"), where: t("check>withSolution"), history: solved }}
+      first={{ name: t("check>without"), where: t("check>withoutSolution"), history: idle }}
+    />
   )
 }
 

@@ -15,7 +15,7 @@ export function PassedTrial({ goal }: { readonly goal: string }): ReactNode {
   return (
     <Disclosure summary={t("lesson>check>trial")} onOpen={load}>
       {report?.trial ? (
-        <TrialHistory trial={report.trial} />
+        <TrialHistory report={report} />
       ) : (
         <p className="text-muted">{t(report ? "lesson>check>trialEmpty" : "lesson>check>trialLoading")}</p>
       )}

@@ -5,16 +5,13 @@ import { useWorld, world } from "../../cluster/engine/world.ts"
 import { pageActions } from "../../tools/actions/page-actions.ts"
 import { PageOffer } from "../../tools/actions/page-button.tsx"
 import { useText } from "../../widgets/text.ts"
-import { clockText } from "../../platform/time.ts"
+import { clockText, elapsedText } from "../../platform/time.ts"
 import { Waiting } from "../../widgets/waiting.tsx"
 import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
-import { trendText } from "./trend-text.ts"
-import { pointsSince, trendOf } from "./curves.ts"
 import { Differences } from "./differences.tsx"
 import { seconds } from "../../../core/base/time.ts"
-import type { ClusterHistory } from "../../../worker/protocol/history.ts"
-import { HistoryChart } from "../../widgets/history/history-chart.tsx"
-import { FailedRequests } from "../../widgets/history/history-legend.tsx"
+import { RunFigure } from "../../widgets/run-figure/run-figure.tsx"
+import type { Run } from "../../widgets/run-figure/run-finding.ts"
 
 /**
  * Compares the current branch of the simulation's history with another at the same simulated time: their ready Pods
@@ -80,7 +77,7 @@ function Outcome({ compared, names }: { readonly compared: Compared; readonly na
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("comparison>title")}
-      className="grid min-h-0 flex-1 gap-x-4 [container:outcome/size] overflow-y-auto px-3 py-2 outline-offset-[-2px] @[720px]:grid-cols-[3fr_2fr] @[720px]:grid-rows-[minmax(0,1fr)] @[720px]:overflow-hidden"
+      className="grid min-h-0 flex-1 gap-x-4 [container:outcome/size] overflow-y-auto px-3 py-2 outline-offset-[-2px] @[720px]:grid-cols-[7fr_3fr] @[720px]:grid-rows-[minmax(0,1fr)] @[720px]:overflow-hidden"
     >
       <Histories compared={compared} names={names} />
       <Differences compared={compared} names={names} />
@@ -96,32 +93,36 @@ function Histories({
   readonly names: readonly [string, string]
 }): ReactNode {
   const t = useText()
-  const { ready, forkedAt, histories } = compared
-  const { from } = histories[0]
-  const axis = { from, until: Math.max(from + 1, ...histories.map(({ until }) => until)) }
-  const withPlot = (i: 0 | 1): ClusterHistory => ({
-    ...histories[i],
-    plots: [{ label: t("comparison>ready"), unit: "", points: pointsSince(ready[i], seconds(from)) }],
-  })
-  const drawn = [withPlot(0), withPlot(1)] as const
+  const { ready, forkedAt, at, histories } = compared
+  const runOf = (i: 0 | 1): Run => {
+    const [name, history] = [names[i], histories[i]]
+    const readyPods = ready[i].at.map((time, n) => [time / seconds(1), ready[i].values[n] ?? 0] as const)
+    const plot = {
+      label: t("comparison>ready"),
+      unit: "",
+      points: [[0, 0], ...readyPods, [history.until, null]],
+    } as const
+    return {
+      name,
+      where: t("runFigure>onBranch", { name }),
+      origin: 0,
+      history: { ...history, readyPods, quietLanes: [], plots: [plot] },
+    }
+  }
   return (
     <section
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
       tabIndex={0}
       aria-label={t("comparison>ready")}
-      className="min-w-0 -outline-offset-2 @[720px]:overflow-y-auto"
+      className="flex min-w-0 flex-col -outline-offset-2 @max-[720px]:h-max @max-[720px]:min-h-[min(20rem,100cqh)] @[720px]:overflow-y-auto"
     >
-      {([0, 1] as const).map((i) => (
-        <figure key={i} className="pb-2" data-testid={`compared-${i}`}>
-          <figcaption className="flex flex-wrap justify-between gap-x-4">
-            <span data-testid={`course-${i}`}>
-              {trendText(t, names[i], trendOf(ready[i], forkedAt, seconds(drawn[i].until)))}
-            </span>
-            <FailedRequests history={drawn[i]} showsPeriod />
-          </figcaption>
-          <HistoryChart name={names[i]} history={drawn[i]} peers={drawn} axis={axis} isCompact />
-        </figure>
-      ))}
+      <RunFigure
+        run={runOf(0)}
+        first={runOf(1)}
+        sinceFork={{ from: forkedAt / seconds(1), until: at / seconds(1) }}
+        clock={{ timeText: (time) => elapsedText(seconds(time)) }}
+        fills
+      />
     </section>
   )
 }

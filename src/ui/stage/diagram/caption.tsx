@@ -5,6 +5,7 @@ import { useTimeText } from "../../cluster/engine/use-time-text.ts"
 import { useCaption } from "./captions.ts"
 import { Hint } from "./hint.tsx"
 import { useShowsHint } from "./use-shows-hint.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { isGuided } from "../../view-state/panes.ts"
@@ -12,6 +13,7 @@ import { isGuided } from "../../view-state/panes.ts"
 /** The latest notable event, a hint while the cluster is empty, or else how to read the view. A low pane leaves the space to the view. */
 export function Caption() {
   const t = useText()
+  const hasPair = useWorld(({ diagram: { history } }) => history?.type === "kept" && history.pair !== undefined)
   const hasLegend = !useSettings(isGuided)
   const view = useDiagramView((state) => state.view)
   const line = useCaption()
@@ -32,7 +34,11 @@ export function Caption() {
           <CaptionText line={line} />
         </p>
       ) : (
-        hasLegend && <p className="truncate text-small text-muted">{t(`views>legend>${view}`)}</p>
+        hasLegend && (
+          <p className="truncate text-small text-muted">
+            {t(view === "history" && hasPair ? "runFigure>legend" : `views>legend>${view}`)}
+          </p>
+        )
       )}
     </div>
   )

@@ -130,7 +130,7 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
           {withCode(problem)}
         </p>
       ))}
-      {history && <RunHistory title={t(hasPassed ? "resilience>oneRun" : "resilience>worstRun")} history={history} />}
+      {history && <RunHistory run={{ name: t(hasPassed ? "resilience>oneRun" : "resilience>worstRun"), history }} />}
     </section>
   )
 }

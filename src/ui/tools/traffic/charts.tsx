@@ -19,7 +19,7 @@ export function Charts({ flow }: { readonly flow: FlowView }): ReactNode {
   return (
     <div data-testid="traffic-chart">
       <HistoryChart history={history} axis={axis} isCompact />
-      <HistoryLegend histories={[history]} />
+      <HistoryLegend history={history} />
     </div>
   )
 }

@@ -62,7 +62,7 @@ export function FeedbackText({
       )}
       {causes !== "" && differences !== "" && <span>{causes}</span>}
       {isFolded && <Folded title={t("why>goal>finding")}>{evidence}</Folded>}
-      {report?.trial && <TrialHistory trial={report.trial} />}
+      {report && <TrialHistory report={report} />}
     </div>
   )
 }
@@ -85,7 +85,8 @@ export function Folded({ title, children }: { readonly title: string; readonly c
   )
 }
 
-export function TrialHistory({ trial }: Required<Pick<GoalReport, "trial">>): ReactNode {
+export function TrialHistory({ report: { trial, earlierTrial } }: { readonly report: GoalReport }): ReactNode {
   const t = useText()
-  return <RunHistory title={t("why>goal>trial")} history={trial} />
+  const first = earlierTrial && { name: t("runFigure>before"), history: earlierTrial }
+  return trial && <RunHistory run={{ name: t("why>goal>trial"), history: trial }} first={first} />
 }

@@ -8,11 +8,7 @@ export interface HistoryChartProps extends TimeHandlers {
   readonly name?: string
   /** By default, the history's own interval. */
   readonly axis?: Interval
-  /** The time that the axis calls 0. Without it, the axis has the cluster's time. */
-  readonly origin?: number
   readonly timeText?: TimeText
-  /** The histories that it is compared with. */
-  readonly peers?: readonly ClusterHistory[]
   /** The time to which the cluster is rewound. */
   readonly playhead?: number | undefined
   readonly isCompact?: boolean

@@ -6,6 +6,7 @@ import { PlotRow, RequestTicks, RetriesRow, StackRow } from "./count-rows.tsx"
 import { HistoryReader } from "./history-reader.tsx"
 import { fitLabel, placeActionLabels } from "./labels.ts"
 import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
+import { Playhead } from "./playhead.tsx"
 import { settledCounts } from "./request-ticks.ts"
 import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
 import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
@@ -18,7 +19,7 @@ import { Hatching } from "./state-bar.tsx"
 
 /** Draws a history on one time axis, as wide as its container. */
 export function HistoryChart(props: HistoryChartProps): ReactNode {
-  const { history, axis = history, origin, playhead, isCompact = false, onHover } = props
+  const { history, axis = history, playhead, isCompact = false, onHover } = props
   const [width, ref] = useSize("clientWidth")
   const patternId = useId()
   const scale = timeScale(axis, width)
@@ -52,7 +53,7 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
       >
         <Hatching id={patternId} />
         <path
-          d={timeTicks(scale, origin ?? 0)
+          d={timeTicks(scale, 0)
             .map((at) => `M${Math.round(x(at)) + 0.5} ${top}V${height}`)
             .join("")}
           className="stroke-line/60"
@@ -74,23 +75,10 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
             </g>
           )
         })}
-        {playhead !== undefined && playhead < axis.until && (
-          <g pointerEvents="none" data-testid="history-playhead">
-            <rect
-              x={x(playhead)}
-              y={top}
-              width={right - x(playhead)}
-              height={height - top}
-              className="fill-canvas/40"
-            />
-            {playhead >= axis.from && (
-              <path d={`M${x(playhead)} ${top - 4}V${height}`} strokeWidth={2} className="stroke-accent" />
-            )}
-          </g>
-        )}
+        <Playhead at={playhead} scale={scale} top={top} bottom={height} />
         {selection && <rect {...selection} height={height} className="fill-accent/20" />}
       </svg>
-      <TimeAxis scale={scale} origin={origin} timeText={props.timeText} />
+      <TimeAxis scale={scale} timeText={props.timeText} />
       <HistoryReader {...props} scale={scale} boxOf={boxOf} />
     </div>
   )
@@ -101,7 +89,6 @@ function Row({
   scale,
   hatching,
   history,
-  peers = [],
   isCompact,
   onMark,
 }: HistoryChartProps & { readonly row: HistoryRow; readonly scale: TimeScale; readonly hatching: string }): ReactNode {
@@ -156,9 +143,7 @@ function Row({
     case "stack":
       return <StackRow stack={row.stack} scale={scale} height={row.height} />
     case "plot": {
-      const others = [history, ...peers].flatMap(({ plots = [] }) =>
-        plots.filter(({ label, unit }) => label === row.plot.label || (unit !== "" && unit === row.plot.unit)),
-      )
+      const others = (history.plots ?? []).filter(({ unit }) => unit !== "" && unit === row.plot.unit)
       return <PlotRow plot={row.plot} peers={others} until={history.until} scale={scale} height={row.height} />
     }
   }

@@ -10,23 +10,21 @@ import {
 } from "../../../worker/protocol/history.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { Hatching, StateBar } from "./state-bar.tsx"
-import { historyTimeText } from "./time-axis.tsx"
 
 const isStopped = ({ look, state }: Pick<StateSpan, "look" | "state">): boolean =>
   look === "terminating" && !state.startsWith("Terminating")
 
-/** Explains the colours, patterns and marks that occur in these histories. */
-export function HistoryLegend({ histories }: { readonly histories: readonly ClusterHistory[] }): ReactNode {
+/** Explains the colours, patterns and marks that occur in a history. */
+export function HistoryLegend({ history }: { readonly history: ClusterHistory }): ReactNode {
   const patternId = useId()
-  const lanes = histories.flatMap((history) => history.lanes)
-  const traffic = histories.flatMap((history) => history.traffic)
+  const { lanes, traffic, stacks = [] } = history
   const marks = new Set(lanes.flatMap((lane) => lane.marks.map(({ type }) => type)))
   const states = [
     ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
     ...lanes.flatMap(({ type, spans }) =>
       type === "node" || type === "service" ? spans.filter(({ look }) => look !== "ready") : [],
     ),
-    ...histories.flatMap(({ stacks = [] }) => stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts))),
+    ...stacks.flatMap(({ steps }) => steps.flatMap(({ counts }) => counts)),
   ].filter((each) => !isStopped(each))
   const failures = new Set(lanes.flatMap((lane) => lane.failures.map(({ failure }) => t(`history>failure>${failure}`))))
   const swatch = { x: -8, y: -6, width: 16, height: 12, rx: 2 }
@@ -95,13 +93,7 @@ const Entry = ({ text, children }: { readonly text: string; readonly children: R
 )
 
 /** How many requests failed, and how. */
-export function FailedRequests({
-  history,
-  showsPeriod = false,
-}: {
-  readonly history: ClusterHistory
-  readonly showsPeriod?: boolean
-}): ReactNode {
+export function FailedRequests({ history }: { readonly history: ClusterHistory }): ReactNode {
   if (history.traffic.length === 0) return null
   const errors = requestErrorsText(history)
   const retries = retriesText(history)
@@ -110,8 +102,6 @@ export function FailedRequests({
       <strong className={`font-semibold tabular-nums ${errors ? "text-failed" : "text-ready"}`}>
         {failedRequestsText(history)}
       </strong>
-      {showsPeriod &&
-        ` ${t("history>period", { from: historyTimeText(history.from, undefined), until: historyTimeText(history.until, undefined) })}`}
       {errors && <span className="text-small text-muted"> ({errors})</span>}
       {retries && `, ${retries}`}
     </span>

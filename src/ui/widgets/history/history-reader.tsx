@@ -20,17 +20,17 @@ interface Props extends HistoryChartProps {
 
 /** A history's chart for the keyboard and for screen readers. The cursor stops wherever its row changes. */
 export function HistoryReader(props: Props): ReactNode {
-  const { name = translateMessage("history>drawing"), history, origin, timeText, playhead, isCompact = false } = props
+  const { name = translateMessage("history>drawing"), history, timeText, playhead, isCompact = false } = props
   const { scale, boxOf, onTime, onMark, onZoom, onHover } = props
   const { rows, description } = useMemo(() => {
     const readings = historyReadings(t, history, historyRows(history, isCompact), isCompact)
-    const words = { t, timeText: (at: number) => historyTimeText(at, origin, timeText) }
+    const words = { t, timeText: (at: number) => historyTimeText(at, undefined, timeText) }
     return { rows: readings, description: describeRows(name, history, readings, words) }
-  }, [name, history, isCompact, origin, timeText])
+  }, [name, history, isCompact, timeText])
   const [firstRow] = rows
   if (!firstRow) return null
   const rowOf = (cursor: Cursor): RowReading => rows.find(({ key }) => key === cursor.row) ?? firstRow
-  const timeOf = ({ at }: Cursor): string => historyTimeText(at, origin, timeText)
+  const timeOf = ({ at }: Cursor): string => historyTimeText(at, undefined, timeText)
   const markAt = (cursor: Cursor): HistoryMark | undefined =>
     onMark && rowOf(cursor).events.find(({ at, mark }) => mark && at === cursor.at)?.mark
   const linesAt = (cursor: Cursor): readonly string[] => readAt(rowOf(cursor), cursor.at)

@@ -11,21 +11,13 @@ export const historyTimeText = (at: number, origin: number | undefined, timeText
 
 export function TimeAxis({
   scale,
-  origin,
   timeText,
 }: {
   readonly scale: TimeScale
-  readonly origin: number | undefined
   readonly timeText: TimeText | undefined
 }): ReactNode {
-  const ticks = timeTicks(scale, origin ?? 0)
-  const isInMinutes = (ticks[1] ?? 0) - (ticks[0] ?? 0) > 59
-  const textOf = (at: number): string =>
-    origin === undefined
-      ? historyTimeText(at, origin, timeText)
-      : isInMinutes
-        ? `${Math.round((at - origin) / 60)} min`
-        : `${Math.round(at - origin)} s`
+  const ticks = timeTicks(scale, 0)
+  const textOf = (at: number): string => historyTimeText(at, undefined, timeText)
   return (
     <svg
       width="100%"

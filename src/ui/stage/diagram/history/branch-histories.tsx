@@ -1,81 +1,86 @@
-import { GitBranch, TriangleAlert } from "lucide-react"
+import { TriangleAlert } from "lucide-react"
 import type { ReactNode } from "react"
 import { historyActionText } from "../../../../messages/history-text.ts"
-import type { BranchHistory } from "../../../../worker/protocol/history.ts"
+import { shifted, type BranchHistory } from "../../../../worker/protocol/history.ts"
 import { useReplay } from "../../../cluster/engine/replays.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
-import { holdInView } from "../../../platform/scroll.ts"
-import { setHistoryRange } from "../../../view-state/diagram-view.ts"
-import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
-import { FailedRequests, HistoryLegend } from "../../../widgets/history/history-legend.tsx"
+import { setHistoryRange, setSideBySide } from "../../../view-state/diagram-view.ts"
+import { Button } from "../../../widgets/button.tsx"
 import { HistorySentences } from "../../../widgets/history/history-sentences.tsx"
 import { historyTimeText } from "../../../widgets/history/time-axis.tsx"
+import type { RunClock } from "../../../widgets/run-chart/run-reader.tsx"
+import { RunFigure } from "../../../widgets/run-figure/run-figure.tsx"
+import type { Run } from "../../../widgets/run-figure/run-finding.ts"
 import { useText } from "../../../widgets/text.ts"
 import { OtherBranchChoice } from "../side-by-side.tsx"
 import { useHistoryActions } from "./use-history-actions.ts"
 
-interface Props {
+/** The current branch over a faint copy of another. */
+export function BranchHistories({
+  pair: [older, newer],
+}: {
   readonly pair: readonly [BranchHistory, BranchHistory]
-  readonly isText: boolean
-}
-
-/** Two branches on one time axis, the older one on top. Only the current one can be rewound. */
-export function BranchHistories({ pair, isText }: Props): ReactNode {
-  return (
-    <>
-      {pair.map((own) => (
-        <BranchRun key={own.branch} own={own} pair={pair} isText={isText} />
-      ))}
-      {!isText && <HistoryLegend histories={pair.map(({ history }) => history)} />}
-    </>
-  )
-}
-
-function BranchRun({ own, pair, isText }: Props & { readonly own: BranchHistory }): ReactNode {
+}): ReactNode {
   const t = useText()
-  const { branch, history, axis, origin } = own
-  const name = useWorld(({ timeline }) => timeline?.branches.find(({ id }) => id === branch)?.name ?? "")
-  const isCurrent = useWorld((state) => state.branch === branch)
-  const isReplaying = useWorld(({ skipping }) => skipping) && isCurrent
-  const { onWhy, ...actions } = useHistoryActions()
-  const title = isCurrent ? t("views>pair>current", { name }) : name
-  const shown = { history, ...(origin !== undefined && { origin }) }
-  const delay = axis.from - pair[0].axis.from
-  const replay = useReplay(branch)
-  const isNew = useWorld(({ end }) => isCurrent && replay !== undefined && end <= replay.until)
+  const branches = useWorld(({ timeline }) => timeline?.branches)
+  const isOnOlder = useWorld(({ branch }) => branch === older.branch)
+  const isReplaying = useWorld(({ skipping }) => skipping)
+  const { playhead, timeText, onTime, onWhy } = useHistoryActions()
+  const [own, other] = isOnOlder ? [older, newer] : [newer, older]
+  const runOf = ({ branch, history, origin = 0 }: BranchHistory): Run => {
+    const name = branches?.find(({ id }) => id === branch)?.name ?? ""
+    return { name, history, origin, where: isOnOlder ? t("runFigure>onBranch", { name }) : undefined }
+  }
+  const [run, first] = [runOf(own), runOf(other)]
+  const title = t("runFigure>over", { name: run.name, first: first.name })
+  const clock: RunClock = {
+    timeText: own.origin === undefined ? (at) => historyTimeText(at, undefined, timeText) : undefined,
+    playhead: playhead === undefined ? undefined : playhead - run.origin,
+    onTime: onTime && ((at) => onTime(run.origin + at)),
+    onZoom: (interval) => setHistoryRange({ type: "zoom", interval: shifted(interval, older.origin ?? 0) }),
+  }
   return (
-    <section
-      ref={isNew ? holdInView : undefined}
-      aria-label={title}
-      aria-busy={isReplaying}
-      data-testid={isCurrent ? "branch-current" : "branch-other"}
-    >
-      <div className="flex flex-wrap items-center gap-x-1.5 pb-1">
-        <GitBranch size={13} aria-hidden="true" />
-        <strong className="font-semibold wrap-anywhere">{title}</strong>
-        {!isCurrent && <OtherBranchChoice />}
-        <span className="mr-auto text-small text-muted">{isReplaying && t("whatIf>replaying")}</span>
-        <FailedRequests history={history} />
-      </div>
+    <section aria-label={title} aria-busy={isReplaying} className="flex flex-1 flex-col" data-testid="branch-figure">
       <Warnings own={own} />
-      {isText ? (
-        <HistorySentences {...shown} {...(isCurrent && { onTime: actions.onTime, onWhy })} />
-      ) : (
-        <HistoryChart
-          name={title}
-          {...shown}
-          {...(isCurrent && actions)}
-          axis={axis}
-          onZoom={({ from, until }) =>
-            setHistoryRange({ type: "zoom", interval: { from: from - delay, until: until - delay } })
-          }
-        />
-      )}
+      <Warnings own={other} name={first.name} />
+      <RunFigure
+        run={run}
+        first={first}
+        axis={shifted(own.axis, -run.origin)}
+        clock={clock}
+        fills
+        details={
+          <HistorySentences
+            history={own.history}
+            {...(own.origin !== undefined && { origin: own.origin })}
+            timeText={timeText}
+            onTime={onTime}
+            onWhy={onWhy}
+          />
+        }
+        footer={
+          <>
+            <span className="mr-auto wrap-anywhere">
+              {isReplaying ? t("whatIf>replaying") : title} <OtherBranchChoice />
+            </span>
+            <Button data-no-export className="shrink-0" onClick={() => setSideBySide(false)}>
+              {t("runFigure>fullHistory")}
+            </Button>
+          </>
+        }
+      />
     </section>
   )
 }
 
-function Warnings({ own: { branch, origin, failedCommands } }: { readonly own: BranchHistory }): ReactNode {
+/** `name` is given for a branch other than the current one. */
+function Warnings({
+  own: { branch, origin, failedCommands },
+  name,
+}: {
+  readonly own: BranchHistory
+  readonly name?: string
+}): ReactNode {
   const t = useText()
   const warnings = (useReplay(branch)?.warnings ?? []).map((each) => ({ ...each, at: each.at / 1e6 }))
   const texts = [
@@ -89,7 +94,7 @@ function Warnings({ own: { branch, origin, failedCommands } }: { readonly own: B
   return [...new Set(texts)].map((text) => (
     <p key={text} className="flex gap-1.5 pb-1 text-small wrap-anywhere" data-testid="replay-warning">
       <TriangleAlert size={14} aria-hidden="true" className="mt-px shrink-0 text-not-ready" />
-      {text}
+      {name === undefined ? text : `${name}: ${text}`}
     </p>
   ))
 }

@@ -60,22 +60,26 @@ function Lanes(): ReactNode {
   const { lanes, traffic, stacks = [], unchanged = 0, omitted = 0, keptSince } = history
   const notes = [
     isLimited && t("history>limited"),
-    unchanged > 0 && t("history>unchanged", { count: unchanged }),
-    omitted > 0 && t("history>omitted", { count: omitted }),
+    !pair && unchanged > 0 && t("history>unchanged", { count: unchanged }),
+    !pair && omitted > 0 && t("history>omitted", { count: omitted }),
     keptSince !== undefined && t("history>keptSince", { time: actions.timeText(seconds(keptSince)) }),
   ]
   return (
     <div className="flex size-full flex-col" data-testid="history-view">
       <div className="flex shrink-0 flex-wrap items-center gap-x-2 px-3 pt-1.5">
         <RangeChoice />
-        <Button
-          icon={List}
-          aria-pressed={isText}
-          className="mr-auto aria-pressed:text-accent"
-          onClick={() => setIsText(!isText)}
-        >
-          {t("history>asText")}
-        </Button>
+        {pair ? (
+          <span className="mr-auto -ml-4" />
+        ) : (
+          <Button
+            icon={List}
+            aria-pressed={isText}
+            className="mr-auto aria-pressed:text-accent"
+            onClick={() => setIsText(!isText)}
+          >
+            {t("history>asText")}
+          </Button>
+        )}
         {!pair && <FailedRequests history={history} />}
         {hasChanges && (
           <Button variant="secondary" icon={Diff} data-testid="what-changed" onClick={() => compareRange(range)}>
@@ -100,9 +104,9 @@ function Lanes(): ReactNode {
         data-scroller=""
         className="min-h-0 flex-1 overflow-y-auto -outline-offset-2 [scrollbar-width:thin]"
       >
-        <div data-export className="flex flex-col gap-2 px-3 py-2">
+        <div data-export className={`flex flex-col px-3 ${pair ? "min-h-full py-1" : "gap-2 py-2"}`}>
           {pair ? (
-            <BranchHistories pair={pair} isText={isText} />
+            <BranchHistories pair={pair} />
           ) : lanes.length + traffic.length + stacks.length === 0 ? (
             <Note text={t(unchanged > 0 ? "history>noChange" : "history>empty")} />
           ) : isText ? (
@@ -115,7 +119,7 @@ function Lanes(): ReactNode {
                 {...actions}
                 onZoom={(interval) => setHistoryRange({ type: "zoom", interval })}
               />
-              <HistoryLegend histories={[history]} />
+              <HistoryLegend history={history} />
             </>
           )}
           <p className="text-small text-muted empty:hidden">{notes.filter(Boolean).join(" ")}</p>

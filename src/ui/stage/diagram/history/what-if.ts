@@ -16,7 +16,7 @@ export const editSetup = ({ text }: WhatIfSetup, edited: string): void =>
 export const useEditedText = (setup: WhatIfSetup | undefined): string =>
   useStore(edits, ({ texts }) => (setup ? (texts.get(setup.text) ?? setup.text) : ""))
 
-/** Shows a new branch, on which `setup` has this text, under the run that it repeats. */
+/** Shows a new branch, on which `setup` has this text, over the run that it repeats. */
 export function showReplay(replay: WhatIfBranch, setup: WhatIfSetup, text: string): void {
   addReplay(replay)
   if (setup.type === "manifest") replaceMatchingText(setup.text, text)
