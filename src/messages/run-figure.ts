@@ -8,7 +8,7 @@ export const runFigureMessages = {
     neither: "No requests failed in either run",
     unsent: "No requests were sent",
     noneSent: "none were sent",
-    errors: "This time, {{failed}} ({{errors}})",
+    errors: "The new run had errors ({{errors}})",
   },
   pods: {
     single: "Ready Pods {{trend}}",
@@ -29,6 +29,7 @@ export const runFigureMessages = {
   sinceFork: "in {{time}}",
   whole: "Over all {{time}} {{where}}: {{results}}",
   nothingShared: "The two runs have no time in common yet",
+  beforeFork: "At this time, the branches have not diverged yet",
   over: "“{{name}}”, over a faint copy of “{{first}}”",
   legend: "Click to rewind, or drag to zoom.",
   fullHistory: "Full History",

@@ -58,21 +58,19 @@ test("a replay is compared only up to its first request that may still time out"
   expect(findingOfPair(runOf({ failed: { 10: 5, 29: 2, 50: 20 } }), replay)).toEqual({
     sentence: "5 requests failed, now 4",
     period: "in the first 28 s",
-    notes: ["Over all 100 s before: 27 requests failed", "This time, 4 of 504 requests failed (timed out)"],
+    notes: ["Over all 100 s before: 27 requests failed", "The new run had errors (timed out)"],
   })
 })
 
 test("failures after the end of the first run are not hidden", () => {
   const { notes } = findingOfPair(runOf({ seconds: 20, failed: {} }), runOf({ failed: { 50: 9 } }))
-  expect(notes).toEqual([
-    "Over all 100 s this time: 9 requests failed",
-    "This time, 9 of 509 requests failed (timed out)",
-  ])
+  expect(notes).toEqual(["Over all 100 s this time: 9 requests failed", "The new run had errors (timed out)"])
 })
 
 test("branches are compared from their fork, by name", () => {
   const first = { ...runOf({ failed: { 5: 7, 30: 2 } }), where: "on a" }
   const second = { ...runOf({ failed: { 5: 7 } }), where: "on b" }
+  expect(findingOfPair(first, second, { from: 20, until: 20 }).sentence).toMatch(/not diverged yet/)
   expect(findingOfPair(first, second, { from: 20, until: 80 })).toEqual({
     sentence: "2 requests failed on a, and none on b",
     period: "in 60 s",

@@ -51,7 +51,8 @@ export function findingOfRun(run: Run): Finding {
 /** `sinceFork` limits the comparison of two branches to the time from their fork to the present. */
 export function findingOfPair(first: Run, run: Run, sinceFork?: Interval): Finding {
   const shared = sharedTime([first, run], sinceFork)
-  if (shared.until <= shared.from) return { sentence: t("runFigure>nothingShared"), notes: [] }
+  if (shared.until <= shared.from)
+    return { sentence: t(sinceFork ? "runFigure>beforeFork" : "runFigure>nothingShared"), notes: [] }
   const places = { firstWhere: first.where ?? t("runFigure>before"), where: run.where ?? t("runFigure>now") }
   const trends = { first: trendText(first, shared), second: trendText(run, shared) }
   const isSameTrend = trends.first === trends.second
@@ -69,7 +70,7 @@ export function findingOfPair(first: Run, run: Run, sinceFork?: Interval): Findi
     [first, run].every((each) => failedIn(each, extentOf(each)) === 0) && t("runFigure>requests>neither"),
     wholeRunText(first, places.firstWhere, shared),
     wholeRunText(run, places.where, shared),
-    !run.where && errors !== "" && t("runFigure>requests>errors", { failed: failedRequestsText(run.history), errors }),
+    !run.where && errors !== "" && t("runFigure>requests>errors", { errors }),
   ]
   const time = secondsText(shared.until - shared.from)
   const isCut = sinceFork !== undefined || [first, run].some((each) => goesOn(each, shared.until))
