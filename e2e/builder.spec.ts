@@ -71,6 +71,7 @@ test("a recorded solution passes the check, and the link opens the scenario with
   await expect(page.getByTestId("check-summary")).toContainText("Doing nothing fails and the solution passes.", {
     timeout: 60_000,
   })
+  await expect(page.getByTestId("run-finding")).toContainText("Ready Pods stayed at 3 in each run")
 
   await openTab(page, "Share")
   const download = page.waitForEvent("download")

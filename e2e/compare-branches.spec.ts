@@ -53,8 +53,9 @@ test("by keyboard: undo a crash, repeat it with a 30 s toleration, compare both 
 
   await focusAndPress(page.getByTestId("main-menu"), "Enter")
   await focusAndPress(page.getByTestId("menu-compare"), "Enter")
-  await expect(page.getByTestId("course-0")).toHaveText(/^“before crash node-2”: 3 → 2 ready for 3\d seconds\.$/)
-  await expect(page.getByTestId("course-1")).toHaveText(/^“main”: 3 → 2 ready for 5 minutes( 1?\d seconds?)?\.$/)
+  await expect(page.getByTestId("run-finding")).toContainText(
+    /from 3 to 2 for 5 min( 1?\d s)? on “main”, and fell from 3 to 2 for 3\d s on “before crash node-2”/,
+  )
   await savePicture(page, "outcomes")
 
   await focusAndPress(diagramItem(page, "node-2"), "Enter", "w")

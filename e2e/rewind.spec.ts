@@ -52,10 +52,10 @@ test("a crash's failed requests are attributed, and it can be rewound, undone an
   await cluster.advance(90)
 
   await showTool(page, "compare")
-  await expect(page.getByTestId("course-0")).toHaveText("“before crash node-1”: 3 ready Pods throughout.")
-  await expect(page.getByTestId("course-1")).toContainText("“main”: 3 → 2 ready")
-  await expect(page.getByTestId("compared-0").getByTestId("failed-requests")).toHaveAttribute("data-count", "0")
-  await expect(page.getByTestId("compared-1").getByTestId("failed-requests")).toHaveAttribute("data-count", /^[1-9]/)
+  await expect(page.getByTestId("run-finding")).toContainText(
+    /^\d+ requests failed on “main”, and none on “before crash node-1”/,
+  )
+  await expect(page.getByTestId("run-figure")).toContainText(/Ready Pods fell from 3 to 2 .* and stayed at 3/)
   await savePicture(page, "time-outcomes")
   await page.getByTestId("search-differences").fill("node-1")
   await page.getByTestId("difference").first().click()

@@ -38,9 +38,11 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1))
     await savePicture(page, `time-branches-${name}`)
     await expectAccessible(page)
     await dismiss(page)
+    await page.getByTestId("to-present").click()
     await showTool(page, "compare")
-    await expect(page.getByTestId("course-0")).toContainText("“before crash node-2”: 3")
-    await expect(page.getByTestId("compared-1").getByTestId("failed-requests")).toHaveAttribute("data-count", "96")
+    await expect(page.getByTestId("run-finding")).toContainText(
+      "96 requests failed on “main”, and 412 on “before crash node-2”",
+    )
     await waitForStableRendering(page)
     await savePicture(page, `time-compare-${name}`)
     await expectAccessible(page)
@@ -108,8 +110,9 @@ test("a branch comparison summarizes both outcomes and lists the differences @lo
   await openMockEngine(page, "time")
   await pressShortcut(page, "b")
   await page.getByTestId("compare-branch-1").click()
-  await expect(page.getByTestId("course-0")).toHaveText("“before crash node-2”: 3 → 1 ready for 42 seconds.")
-  await expect(page.getByTestId("course-1")).toHaveText("“main”: 3 → 1 ready for 2 minutes 28 seconds.")
+  await expect(page.getByTestId("run-figure")).toContainText(
+    "from 3 to 1 for 2 min 28 s on “main”, and fell from 3 to 1 for 42 s on “before crash node-2”",
+  )
   await page.getByTestId("search-differences").fill("toleration")
   await expect(page.getByTestId("difference")).toHaveCount(1)
   await page.getByTestId("difference").click()

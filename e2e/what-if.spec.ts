@@ -7,7 +7,7 @@ import { readFileSync } from "node:fs"
 
 const manifest = readFileSync("e2e/inputs/figure/web.yaml", "utf8")
 
-test("What if? replays an outage with a shorter probe period under the first run", async ({ page }) => {
+test("What if? replays an outage with a shorter probe period over the first run", async ({ page }) => {
   const cluster = await EngineDriver.open(page, "/?view=history")
   await cluster.apply(manifest)
   await showTool(page, "traffic")
@@ -28,21 +28,31 @@ test("What if? replays an outage with a shorter probe period under the first run
 
   await field.fill(manifest.replace("periodSeconds: 10", "periodSeconds: 2"))
   await page.getByTestId("what-if-run").click()
-  const [first, second] = [page.getByTestId("branch-other"), page.getByTestId("branch-current")]
-  await expect(second).toContainText("periodSeconds: 2", { timeout: timeout(30) })
-  await expect(second).toHaveAttribute("aria-busy", "false", { timeout: timeout(30) })
-  await expect(second.getByTestId("failed-requests")).toBeInViewport()
+  const figure = page.getByTestId("branch-figure")
+  await expect(figure).toContainText("“periodSeconds: 2”, over a faint copy of “main”", { timeout: timeout(30) })
+  const finding = figure.getByTestId("run-finding")
+  await expect(finding).toHaveText(/^\d+ requests failed, now \d+$/)
   await expect(page.getByTestId("undo-toast")).toBeHidden()
-  await expect(first).toContainText("main")
-  const [before = 0, after] = await Promise.all(
-    [first, second].map(async (run) => Number(await run.getByTestId("failed-requests").getAttribute("data-count"))),
-  )
+  const [before = 0, after] = (await finding.innerText()).match(/\d+/g)?.map(Number) ?? []
   expect(after).toBeGreaterThan(0)
   expect(after).toBeLessThan(before / 2)
   await expectAccessible(page)
   await savePicture(page, "what-if")
 
-  await page.getByTestId("side-by-side").click()
+  for (const size of [
+    { width: 390, height: 844 },
+    { width: 1366, height: 700 },
+  ]) {
+    await page.setViewportSize(size)
+    await expect(figure).toBeInViewport({ ratio: 1 })
+  }
+  await figure.getByTestId("run-chart").click()
+  await expect(figure.getByTestId("history-playhead")).toBeVisible()
+  await page.getByTestId("to-present").click()
+  await figure.getByRole("button", { name: "Show as text" }).click()
+  await expect(figure.getByTestId("history-sentences")).toContainText("Readiness probe failed")
+
+  await figure.getByRole("button", { name: "Full History" }).click()
   await expect(page.getByTestId("history-view").getByTestId("history-chart")).toHaveCount(1)
 
   await page.goto(await shareLink(page))
