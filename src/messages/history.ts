@@ -159,7 +159,7 @@ export const runChartMessages = {
   retried: "Retried",
   old: "{{state}} (old)",
   new: "{{state}} (new)",
-  ready: "{{count}} ready",
+  ready: "ready",
   outage: "Machine down",
   period: "New quota period",
   system: "System Pods",

@@ -1,6 +1,7 @@
 import type { ReactNode } from "react"
 import type { LanesRow, PlotLine, PlotRow } from "../../../worker/protocol/figure.ts"
 import { labelWidth } from "../history/labels.ts"
+import { MarkGlyph } from "../history/mark-glyph.tsx"
 import type { TimeScale } from "../history/scale.ts"
 import { StateBar } from "../history/state-bar.tsx"
 import { amountText, verticalScale, type ValueRange } from "./amounts.ts"
@@ -67,6 +68,12 @@ export function StackedCount({ row, first, place, scale }: RowProps<LanesRow>): 
   const y = verticalScale(place.range, 3, place.body - 1)
   const firstSteps = first ? stackSteps(first) : []
   const firstReady = firstSteps.map((step) => [step.from, readyCount(step)] as const)
+  // Of marks that would cover each other, one is drawn.
+  const marks = new Map(
+    row?.lanes
+      .flatMap((lane) => lane.marks ?? [])
+      .map((mark) => [`${mark.type} ${Math.round(scale.x(mark.at) / 8)}`, mark]),
+  )
   const end = firstSteps.at(-1)?.until ?? 0
   return (
     <>
@@ -89,6 +96,11 @@ export function StackedCount({ row, first, place, scale }: RowProps<LanesRow>): 
           }),
         )}
       <path d={stepPath([...firstReady, [end, null]], scale, y)} data-line="first" />
+      {[...marks].map(([key, { at, type }]) => (
+        <g key={key} data-mark={type} transform={`translate(${scale.x(at)} ${place.body - 8}) scale(.8)`}>
+          <MarkGlyph type={type} />
+        </g>
+      ))}
     </>
   )
 }

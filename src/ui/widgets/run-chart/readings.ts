@@ -94,10 +94,7 @@ function lanesContent(row: LanesRow, axis: Interval): RowContent {
     .filter(({ total }) => total > 0)
     .map((step) => {
       const states = step.layers.map(({ span, count }) => `${lanes.length > 1 ? `${count} ` : ""}${stateText(span)}`)
-      const detail = of === "interval" ? t("experiment>yes") : states.join(", ")
-      // The pattern of several Pods lies in how many of them serve.
-      const text = lanes.length > 1 && of === "pods" ? t("runChart>ready", { count: readyCount(step) }) : detail
-      return { ...step, text, detail }
+      return { ...step, text: of === "interval" ? t("experiment>yes") : states.join(", ") }
     })
   const events = [
     ...lanes.flatMap(({ marks = [], outages = [] }) => [
@@ -107,7 +104,18 @@ function lanesContent(row: LanesRow, axis: Interval): RowContent {
     ...delays.map((delay) => ({ at: Math.min(axis.until, delay.until), text: delayText(delay) })),
   ]
   const states = statesOf(axis, spans, of === "interval" ? t("experiment>no") : figureText("history>none"))
-  return { name: rowTitle(row), states, events: events.toSorted((a, b) => a.at - b.at) }
+  // The pattern of several Pods lies in how many of them serve.
+  const points = [
+    ...steps.map((step) => [step.from, readyCount(step)] as const),
+    [steps.at(-1)?.until ?? 0, null] as const,
+  ]
+  const plot = { label: "", unit: t("runChart>ready"), points: points.filter(([at]) => at < axis.until) }
+  return {
+    name: rowTitle(row),
+    states,
+    events: events.toSorted((a, b) => a.at - b.at),
+    ...(lanes.length > 1 && of === "pods" && { plot }),
+  }
 }
 
 function binsText({ nodes, pending, unit }: BinsRow): string {

@@ -59,11 +59,7 @@ function keyOf({ row, place, scale }: RowProps<FigureRow>): readonly KeyEntry[] 
     case "lanes":
       return row.of === "interval"
         ? []
-        : [
-            ...(place.lanes > 0 ? markKey(row) : []),
-            ...stateKey({ row, place, scale }),
-            ...patternKey(row, place.lanes),
-          ]
+        : [...markKey(row), ...stateKey({ row, place, scale }), ...patternKey(row, place.lanes)]
   }
 }
 

@@ -12,7 +12,7 @@ export interface RowPlan {
   /** The number of lanes. With 0, Pods are drawn as a stacked count. */
   readonly lanes: number
   readonly delays: readonly Delay["type"][]
-  /** A row that is alike in all runs needs no copy of the first. */
+  /** A row that is alike in all runs needs no copy of the first, unless requests fail in it. */
   readonly varies: boolean
 }
 
@@ -45,7 +45,9 @@ export function planRows(keys: readonly string[], runs: readonly Drawing[], axis
       .filter(({ from, until }) => until - from >= (axis.until - axis.from) * delayShareMin)
     const delays = [...new Set(longDelays.map(({ type }) => type))].toSorted().slice(0, isStacked ? 0 : delaysMax)
     const range = roundRange(isStacked ? laneRows.flatMap(stackHeights) : rows.flatMap(valuesIn))
-    const varies = runs.length < 2 || rows.length < runs.length || rows.some((row) => !looksAlike(sample, row, axis))
+    const hasFailures = sample.type === "requests" && sample.bursts.length > 0
+    const varies =
+      hasFailures || runs.length < 2 || rows.length < runs.length || rows.some((row) => !looksAlike(sample, row, axis))
     return [{ sample, range, lanes: isStacked ? 0 : lanes, delays, varies }]
   })
   // Bins are not drawn over time, so they come after the time axis.

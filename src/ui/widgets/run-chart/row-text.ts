@@ -1,6 +1,6 @@
 import { translateMessage as t } from "../../../messages/format.ts"
-import { withLeftOut } from "../../../messages/history-text.ts"
-import type { FigureRow, FigureSpan } from "../../../worker/protocol/figure.ts"
+import { historyActionText, withLeftOut } from "../../../messages/history-text.ts"
+import type { Drawing, FigureRow, FigureSpan } from "../../../worker/protocol/figure.ts"
 
 /** The author's label, or else what the row is about. */
 export function rowTitle(row: FigureRow): string {
@@ -13,3 +13,12 @@ export function rowTitle(row: FigureRow): string {
 }
 
 export const stateText = ({ state, age }: FigureSpan): string => (age ? t(`runChart>${age}`, { state }) : state)
+
+type Action = Drawing["actions"][number]
+
+/** The end of a fault does not repeat the name that stands just before it. */
+export function actionLabel(action: Action, previous: Action | undefined): string {
+  const text = historyActionText(action)
+  const isRepeated = action.type === "recovery" && previous && text.includes(historyActionText(previous))
+  return isRepeated ? t("history>ended") : text
+}

@@ -1,5 +1,4 @@
 import type { ReactNode } from "react"
-import { historyActionText } from "../../../messages/history-text.ts"
 import { rowIn, type Drawing, type FigureRow } from "../../../worker/protocol/figure.ts"
 import type { Interval } from "../../../worker/protocol/history.ts"
 import type { RowBox } from "../figure/row-cursor.tsx"
@@ -16,6 +15,7 @@ import { Plot, StackedCount } from "./plot-row.tsx"
 import { RequestBars } from "./requests-row.tsx"
 import { RowHeading } from "./row-heading.tsx"
 import { bottomOf, placeRows, rowMetrics, type PlacedRow, type RowPlan, type RowProps } from "./row-plan.ts"
+import { actionLabel } from "./row-text.ts"
 import { RunReader, type RunClock } from "./run-reader.tsx"
 
 interface Props {
@@ -50,7 +50,7 @@ export function RunChart({ name, run, first, rows, axis, band, height, clock = {
   const isTimed = rows.some(({ sample }) => sample.type !== "bins")
   const labelsOf = ({ actions }: Drawing, rowsMax: number): ReturnType<typeof placeActionLabels> =>
     placeActionLabels(
-      actions.map((action) => ({ x: scale.x(action.at), text: historyActionText(action) })),
+      actions.map((action, i) => ({ x: scale.x(action.at), text: actionLabel(action, actions[i - 1]) })),
       scale.right,
       rowsMax,
     )
@@ -84,7 +84,7 @@ export function RunChart({ name, run, first, rows, axis, band, height, clock = {
           ))}
         {shown.map((props) => {
           const { place } = props
-          const ghostMiddle = place.body + place.delays.length * rowMetrics.delay + place.ghost / 2
+          const ghostMiddle = place.body + place.delays.length * rowMetrics.delay + Math.min(6, place.ghost / 2)
           return (
             <g
               key={place.sample.key}

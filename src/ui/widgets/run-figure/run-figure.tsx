@@ -40,7 +40,7 @@ export function RunFigure(props: Props): ReactNode {
   const axis = rounded(exactAxis)
   const { sentence, period, notes } = first ? findingOfPair(first, run, sinceFork) : findingOfRun(run)
   const { drawing, firstDrawing, keys } = drawRuns(run, first, axis, !fills)
-  const rows = planRows(keys, firstDrawing ? [drawing, firstDrawing] : [drawing])
+  const rows = planRows(keys, firstDrawing ? [drawing, firstDrawing] : [drawing], axis)
   const summaryOf = (own: Run, drawn: Drawing): ReactNode => (
     <p className="pb-1">
       {describeRun(own.name, drawn, keys, rounded(extentOf(own)), clock?.timeText).description.sentences.join(" ")}
