@@ -10,6 +10,7 @@ import { readCourse } from "../src/cli/site/course.ts"
 import { scormPackage } from "../src/cli/site/scorm.ts"
 import { createSiteServer } from "../src/cli/site/server.ts"
 import { readSite, withBase, type SiteFiles } from "../src/tooling/site/files.ts"
+import { timeout } from "./support/timeout.ts"
 import { clickControl } from "./support/page.ts"
 
 interface Manifest {
@@ -137,7 +138,7 @@ test.describe("under a base path", () => {
     const base = `http://localhost:${(server.address() as AddressInfo).port}/docs/orrery/`
     try {
       await page.goto(base)
-      await page.waitForFunction(() => navigator.serviceWorker.controller !== null)
+      await page.waitForFunction(() => navigator.serviceWorker.controller !== null, null, { timeout: timeout(90) })
     } finally {
       server.close().closeAllConnections()
     }

@@ -1,6 +1,7 @@
 // All that the tour knows about the page. It acts only through a learner's controls, and never finds one by its text,
 // which may be translated.
 import { setTimeout as delay } from "node:timers/promises"
+import { expect } from "@playwright/test"
 import type { Locator, Page } from "playwright"
 import type { Action } from "../../src/teaching/lessons/check/actions.ts"
 import type { ExperimentStep, Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
@@ -182,6 +183,7 @@ export class Controls {
   async #solve({ settings, solution }: ExperimentStep): Promise<void> {
     const figure = this.#control("experiment")
     await figure.getByTestId("run-chart").waitFor({ timeout: timeout(90) })
+    for (const part of ["finding", "run-chart"]) await expect(figure.getByTestId(part)).toBeInViewport({ ratio: 0.99 })
     if (!solution) return this.#control("finish-experiment").click()
     for (const [index, { name, control, values, initial }] of settings.entries()) {
       const field = figure.locator("input[type=range], [role=radiogroup]").nth(index)

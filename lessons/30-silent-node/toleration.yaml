@@ -9,7 +9,7 @@ spec:
   timeline:
   - {name: crash, title: node-2 crashes, at: 3s, fault: {kind: NodeCrash, target: {names: [node-2]}}}
   experiment:
-    duration: 380s
+    duration: 378s
     settings:
       seconds: {label: tolerationSeconds, value: 300, max: 300, step: 10}
     solution: {seconds: 40}

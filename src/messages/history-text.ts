@@ -39,7 +39,7 @@ export function measureText(value: SettingValue | null, unit: string): string {
 export const withLeftOut = (text: string, { failedLeftOut }: Pick<Readout, "failedLeftOut">): string =>
   failedLeftOut ? t("history>leftOut", { text, count: failedLeftOut }) : text
 
-export function readoutText(readout: Readout): string {
+function readoutText(readout: Readout): string {
   const value = measureText(readout.value, readout.unit)
   return withLeftOut(readout.isAtLeast ? t("experiment>atLeast", { value }) : value, readout)
 }

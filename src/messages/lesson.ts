@@ -83,7 +83,7 @@ export const lesson = {
     spokenPlace: "F6 goes to its settings. Its results follow them.",
     reopen: "Open this experiment again",
     title: "Experiment",
-    open: "Change the settings until a run meets every goal.",
+    open: "Meet the figure's goals to continue.",
     separate: "The experiment does not change your cluster.",
     ownCluster: "Your cluster",
     show: "Show experiment",

@@ -21,8 +21,8 @@ export function storeRuns(source: ExperimentSource, experiment: Experiment, out:
 }
 
 function writeJson(source: ExperimentSource, experiment: Experiment, out: string): void {
-  // A preview that is damaged, for example by a merge conflict, may be replaced too.
-  checkOutputFile("--out", out, "a preview", (text) => text.includes('"checksum"') && text.includes('"experiment"'))
+  // An empty placeholder, or a preview that a merge conflict has damaged, may be replaced too.
+  checkOutputFile("--out", out, "a preview", (text) => /^\s*(\{\s*\}\s*)?$|"checksum".*"experiment"/s.test(text))
   const bytes = write(out, computePreview(source, experiment))
   const excess = excessOf(experiment)
   if (excess !== undefined)
@@ -31,7 +31,7 @@ function writeJson(source: ExperimentSource, experiment: Experiment, out: string
     )
   if (bytes > contentLimits.fileBytes)
     console.error(
-      `warning: ${out} is larger than the limit of ${contentLimits.fileBytes / 1e6} MB for a file. ${fewerValues}`,
+      `warning: ${out} is larger than ${contentLimits.fileBytes / 1e6} MB, which is slow to load. An embed refuses more than ${contentLimits.totalBytes / 1e6} MB. ${fewerValues}`,
     )
 }
 

@@ -7,7 +7,6 @@ import type { SnapshotBytes } from "./snapshot.ts"
 export type { Topology } from "../../world/cluster/topology.ts"
 export {
   failedRun,
-  isWithinGoal,
   meetsGoals,
   type Experiment,
   type ExperimentSource,

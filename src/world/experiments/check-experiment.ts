@@ -136,8 +136,7 @@ function evenArrivals({ scenario: { script, topology }, experiment }: Experiment
   const byDefault = profileOf(topology).randomArrivals ? "random" : "even"
   const streams = [...(script.traffic ?? []), ...(script.timeline ?? []).flatMap((step) => step.do?.traffic ?? [])]
   const even = streams.filter(
-    ({ to, rps, arrivals = byDefault }) =>
-      to !== undefined && arrivals === "even" && rps * experiment.seconds > 1,
+    ({ to, rps, arrivals = byDefault }) => to !== undefined && arrivals === "even" && rps * experiment.seconds > 1,
   )
   return [...new Set(even.map(({ name }) => name))]
     .filter((name) => isFromPrometheus || JSON.stringify(expressions).includes(name))

@@ -17,7 +17,7 @@ export function looksAlike(a: FigureRow, b: FigureRow, { from, until }: Interval
   return JSON.stringify(a) === JSON.stringify(b)
 }
 
-export const valueAtTime = ({ points }: PlotLine, at: number): number | null =>
+const valueAtTime = ({ points }: PlotLine, at: number): number | null =>
   points.findLast(([from]) => from <= at)?.[1] ?? null
 
 export const areClose = (a: readonly number[], b: readonly number[]): boolean =>

@@ -55,6 +55,7 @@ export async function startExperimentEmbed(startWorker: () => EngineWorker): Pro
       ...(memory && { memory }),
     },
   )
+  // This shows the runs before it first waits, so the controller starts without asking for the engine.
   if (preview !== undefined) void showStoredRuns(controller, { name: preview, download }, { file, text, loadFile })
   connect(controller, seed)
   controller.start()

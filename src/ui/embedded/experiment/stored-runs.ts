@@ -21,8 +21,10 @@ export async function showStoredRuns(
   { name, download }: Preview,
   { file, text, loadFile }: ExperimentFiles,
 ): Promise<void> {
-  const warn = (problem: string, advice = `Run: orrery experiment preview ${file} --out ${name}`): void =>
-    console.warn(`Orrery: ${problem}, so readers must load the simulator. ${advice}`)
+  const warn = (
+    problem: string,
+    advice = `Run: orrery experiment preview ${file} --out ${name.replace(/^(https?:)?\/(.*\/)?|[?#].*/g, "")}`,
+  ): void => console.warn(`Orrery: ${problem}, so readers must load the simulator. ${advice}`)
   if (!download || "error" in download)
     return warn(
       `${name} did not load (${download?.error ?? "embed-page.js is missing"})`,

@@ -195,7 +195,7 @@ export class ExperimentController {
 
   #fail(problems: readonly string[]): void {
     const order = this.#job?.order
-    if (order) this.#keep(figureRunOf(failedRun(order.values, problems), undefined))
+    if (order && !order.wantsLink) this.#keep(figureRunOf(failedRun(order.values, problems), undefined))
     else this.store.setState({ problems, wantsLink: false })
   }
 

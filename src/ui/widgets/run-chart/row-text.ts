@@ -19,6 +19,7 @@ type Action = Drawing["actions"][number]
 /** The end of a fault does not repeat the name that stands just before it. */
 export function actionLabel(action: Action, previous: Action | undefined): string {
   const text = historyActionText(action)
-  const isRepeated = action.type === "recovery" && previous && text.includes(historyActionText(previous))
+  const isRepeated =
+    action.type === "recovery" && previous && text === t("history>recovery", { fault: historyActionText(previous) })
   return isRepeated ? t("history>ended") : text
 }

@@ -38,7 +38,11 @@ export function RunFigure(props: Props): ReactNode {
   // A drawing's times are rounded. With other ends than theirs, a row would seem to start late or stop early.
   const rounded = (interval: Interval): Interval => new TimeFrame(0, exactAxis).interval(interval)
   const axis = rounded(exactAxis)
-  const { sentence, period, notes } = first ? findingOfPair(first, run, sinceFork) : findingOfRun(run)
+  const {
+    sentence,
+    notes,
+    period = props.axis && t("runFigure>zoomed"),
+  } = first ? findingOfPair(first, run, sinceFork) : findingOfRun(run)
   const { drawing, firstDrawing, keys } = drawRuns(run, first, axis, !fills)
   const rows = planRows(keys, firstDrawing ? [drawing, firstDrawing] : [drawing], axis)
   const summaryOf = (own: Run, drawn: Drawing): ReactNode => (

@@ -47,7 +47,7 @@ test.each<[string, Spec, Spec]>([
   ["No requests were sent, now 4 requests failed", {}, { failed: { 10: 4 } }],
   ["Ready Pods stayed at 3 in each run", { failed: {} }, { failed: {} }],
   ["Ready Pods fell from 3 to 2 for 30 s before, and stayed at 3 this time", { ready: { 0: 3, 10: 2, 40: 3 } }, {}],
-  ["The two runs have no time in common yet", {}, { seconds: 0 }],
+  ["The two runs have no time in common here", {}, { seconds: 0 }],
 ])("two runs: %s", (sentence, first, second) => {
   const finding = findingOfPair(runOf(first), runOf(second))
   expect([finding.sentence, finding.period]).toEqual([sentence, undefined])
@@ -85,8 +85,10 @@ test("one run says how its requests failed", () => {
 test.each<[string, BySecond]>([
   ["stayed at 0", {}],
   ["rose from 3 to 5", { 0: 3, 10: 5 }],
-  ["never fell below 3", { 0: 3, 10: 4, 20: 3 }],
-  ["fell from 3 to 1 for 25 s", { 0: 3, 10: 2, 20: 3, 50: 1, 65: 3 }],
+  ["rose from 3 to 4 and ended at 3", { 0: 3, 10: 4, 20: 3 }],
+  ["rose from 0 to 4 and ended at 3", { 0: 0, 5: 3, 20: 4, 25: 3 }],
+  ["rose from 3 to 6", { 0: 3, 10: 4, 11: 3, 20: 6 }],
+  ["were below 3 for 25 s (at worst 1)", { 0: 3, 10: 2, 20: 3, 50: 1, 65: 3 }],
   ["fell from 6 to 4 for 10 s", { 0: 3, 10: 6, 20: 4, 30: 6 }],
   ["fell from 3 to 2 for at least 70 s", { 0: 0, 5: 1, 6: 3, 30: 2 }],
 ])("without traffic, ready Pods %s", (trend, ready) => {

@@ -51,8 +51,9 @@ export function findingOfRun(run: Run): Finding {
 /** `sinceFork` limits the comparison of two branches to the time from their fork to the present. */
 export function findingOfPair(first: Run, run: Run, sinceFork?: Interval): Finding {
   const shared = sharedTime([first, run], sinceFork)
+  if (sinceFork && sinceFork.until <= sinceFork.from) return { sentence: t("runFigure>beforeFork"), notes: [] }
   if (shared.until <= shared.from)
-    return { sentence: t(sinceFork ? "runFigure>beforeFork" : "runFigure>nothingShared"), notes: [] }
+    return { sentence: t(sinceFork ? "runFigure>requests>waiting" : "runFigure>nothingShared"), notes: [] }
   const places = { firstWhere: first.where ?? t("runFigure>before"), where: run.where ?? t("runFigure>now") }
   const trends = { first: trendText(first, shared), second: trendText(run, shared) }
   const isSameTrend = trends.first === trends.second
@@ -65,9 +66,15 @@ export function findingOfPair(first: Run, run: Run, sinceFork?: Interval): Findi
   })
   const hasFailures = Boolean(before) || Boolean(after)
   const errors = requestErrorsText(run.history)
+  const [retriesBefore, retriesAfter] = [first, run].map((each) =>
+    t("history>retryCount", { count: failedIn(each, shared, "retries") ?? 0 }),
+  )
   const notes = [
     hasFailures && !isSameTrend && pods,
-    [first, run].every((each) => failedIn(each, extentOf(each)) === 0) && t("runFigure>requests>neither"),
+    // After a rewind, a branch does not know its later requests.
+    !sinceFork && [first, run].every((each) => failedIn(each, extentOf(each)) === 0) && t("runFigure>requests>neither"),
+    retriesBefore !== retriesAfter &&
+      t("runFigure>requests>retries", { first: retriesBefore, second: retriesAfter, ...places }),
     wholeRunText(first, places.firstWhere, shared),
     wholeRunText(run, places.where, shared),
     !run.where && errors !== "" && t("runFigure>requests>errors", { errors }),
@@ -100,9 +107,13 @@ function wholeRunText(run: Run, where: string, shared: Interval): string | undef
 }
 
 /** Undefined if no request was sent. A count that lies across an end of the interval is divided. */
-function failedIn({ history, origin }: Run, interval: Interval): number | undefined {
+function failedIn(
+  { history, origin }: Run,
+  interval: Interval,
+  field: "counts" | "retries" = "counts",
+): number | undefined {
   const failures = history.traffic
-    .flatMap(({ counts }) => counts)
+    .flatMap((lane) => lane[field] ?? [])
     .flatMap(({ from, until, failed }) => {
       const overlap = Math.min(until, origin + interval.until) - Math.max(from, origin + interval.from)
       return overlap > 0 ? [(failed * overlap) / (until - from)] : []

@@ -15,9 +15,11 @@ interface FailedTrial extends Trial {
   readonly attempt: Input | undefined
 }
 
+const attemptsMax = 10
+
 /** The failed trials that the learner has been shown. They outlast a rewind, but not a reload. */
 export class ShownTrials {
-  /** The last two attempts, by the input that started the scenario and the goal's name. */
+  /** The latest attempts, by the input that started the scenario and the goal's name. */
   readonly #failed = new WeakMap<Input, Map<string, readonly FailedTrial[]>>()
 
   /** Returns the failed trial of the attempt before this one. */
@@ -28,8 +30,12 @@ export class ShownTrials {
     this.#failed.set(start, byGoal)
     const before = inputs.filter(({ at }) => at <= seconds(trial.history.from))
     const attempt = latestAttempt(before, [])
-    const earlier = byGoal.get(trial.goal)?.findLast((each) => each.attempt !== attempt)
-    if (!trial.hasPassed) byGoal.set(trial.goal, [...(earlier ? [earlier] : []), { ...trial, attempt }])
+    const shown = byGoal.get(trial.goal) ?? []
+    // After a rewind, an attempt is seen again, and keeps its place among the others.
+    const known = shown.findIndex((each) => each.attempt === attempt)
+    const place = known < 0 ? shown.length : known
+    const earlier = shown[place - 1]
+    if (!trial.hasPassed) byGoal.set(trial.goal, shown.toSpliced(place, 1, { ...trial, attempt }).slice(-attemptsMax))
     return earlier?.showsCauses && !trial.showsCauses ? undefined : earlier?.history
   }
 }
