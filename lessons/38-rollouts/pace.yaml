@@ -16,7 +16,7 @@ spec:
     - {label: Rollout, while: "!deployment('web').rolledOut", says: "The rollout takes {}", goal: {atMost: 22}}
     - {label: Fewest ready Pods, min: endpoints('web').ready, says: {0: no Pod stays ready, 1: 1 Pod stays ready, other: "{} Pods stay ready"}}
     rows:
-    - {label: Pods, pods: web}
+    - {label: Pods (maxSurge 1), pods: web}
     - {label: Ready Pods, value: endpoints('web').ready, threshold: {label: Needed, value: 2}}
   goals:
   - {name: capacity, title: Keep at least two Pods ready, mode: Always, expect: endpoints('web').ready >= 2}

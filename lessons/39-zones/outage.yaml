@@ -21,7 +21,7 @@ spec:
     - label: Time for which the replacement is Pending
       while: pods('app=web').exists(p, p.phase == 'Pending')
       says: "The replacement waits {}"
-    - {label: Zones in use at the end, value: zones.distinct().size(), says: "{} zones end with a Pod"}
+    - {label: Zones in use at the end, value: zones.distinct().size(), says: "the Pods end in {} zones"}
     rows:
     - {label: zone-a, pods: web, onNode: node-1}
     - {label: zone-b, pods: web, onNode: node-2}

@@ -12,17 +12,17 @@ spec:
       threshold: {label: failureThreshold, value: 3, min: 1, max: 20}
     solution: {threshold: 8}
     readouts:
-    - label: Restarts of slow
+    - label: Restarts of the slow Pod
       value: pod('slow').restarts
       says: {0: The slow Pod starts, other: The slow Pod never starts}
       goal: {atMost: 0}
-    - label: Time until stuck is restarted
+    - label: Time until the stuck Pod restarts
       while: "happened('start') && pod('stuck').restarts == 0"
       says: "the stuck one restarts after {}"
       goal: {atMost: 64}
     rows:
-    - {label: slow (25 s), pods: slow}
+    - {label: slow, pods: slow}
     - {label: stuck, pods: stuck}
   goals:
-  - {name: starts, title: Let slow start at its first attempt, expect: pod('slow').ready && pod('slow').restarts == 0}
-  - {name: restarted, title: Restart stuck within about a minute, mode: Eventually, within: 65s, expect: pod('stuck').restarts > 0}
+  - {name: starts, title: Let the slow Pod start at its first attempt, expect: pod('slow').ready && pod('slow').restarts == 0}
+  - {name: restarted, title: Restart the stuck Pod within about a minute, mode: Eventually, within: 65s, expect: pod('stuck').restarts > 0}

@@ -6,10 +6,10 @@ spec:
   cluster: {profile: 4}
   manifests: [window-app.yaml]
   timeline:
-  - {name: rush, title: Load, at: 1s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
-  - {name: pause, title: Pause, at: 75s, do: {traffic: {name: users, rps: 0}}}
-  - {name: back, title: Load, at: 120s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
-  - {name: end, title: The users leave, at: 180s, do: {traffic: {name: users, rps: 0}}}
+  - {name: rush, at: 1s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
+  - {name: pause, title: A pause of 45 s, at: 75s, do: {traffic: {name: users, rps: 0}}}
+  - {name: back, at: 120s, do: {traffic: {name: users, to: svc/web, rps: 3}}}
+  - {name: end, at: 180s, do: {traffic: {name: users, rps: 0}}}
   experiment:
     duration: 540s
     settings:
@@ -25,6 +25,9 @@ spec:
       says: "idle ones stay for {}"
       goal: {atMost: 150}
     rows:
+    - label: Users
+      value: "happened('end') ? 'Gone' : happened('pause') && !happened('back') ? '' : 'Busy'"
+      colors: {Busy: blue, Gone: grey}
     - label: CPU use per Pod
       unit: "%"
       value: get('hpa', 'web').status.currentMetrics[0].resource.current.averageUtilization

@@ -35,7 +35,7 @@ spec:
   timeline:
   - {name: scale, title: You scale to four, at: 15s, do: {kubectl: scale deployment search --replicas=4}}
   - name: label
-    title: Dana's commit
+    title: Dana's commit syncs
     at: 210s
     fault:
       kind: GitPush

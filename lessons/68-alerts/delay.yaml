@@ -24,11 +24,11 @@ spec:
       minutes: {label: “for”, max: 4, unit: min}
     solution: {minutes: 2}
     readouts:
-    - label: False alarm
+    - label: False alert
       while: "isFiring && !happened('outage')"
-      says: {0: There is no false alarm, other: "A false alarm lasts {}"}
+      says: {0: There is no false alert, other: "A false alert lasts {}"}
       goal: {atMost: 0}
-    - label: Time until the real alarm
+    - label: Time until the real alert
       while: "!isFiring && happened('outage')"
       says: "the real one comes after {}"
       goal: {atMost: 180}

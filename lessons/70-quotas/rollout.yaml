@@ -7,8 +7,9 @@ spec:
   manifests: [rollout-app.yaml]
   let:
     ready: readyPods('app=web').size()
+    used: amount(objects('ResourceQuota')[0].status.used['requests.cpu']) * 1000.0
   timeline:
-  - {name: resize, title: Requests go from 300m to 200m, at: 3s, do: {kubectl: set resources deployment web --requests=cpu=200m}}
+  - {name: resize, title: New Pods need 200m instead of 300m, at: 3s, do: {kubectl: set resources deployment web --requests=cpu=200m}}
   experiment:
     duration: 30s
     settings:
@@ -21,10 +22,10 @@ spec:
       says: {unfinished: The rollout is stuck, other: "The rollout takes {}"}
     - {label: Fewest ready Pods, min: ready, says: {0: no Pod stays ready, 1: 1 Pod stays ready, other: "{} Pods stay ready"}}
     rows:
-    - {label: Pods (4 wanted), pods: web}
-    - label: CPU requested
+    - {label: Pods (3 of 4 at first), pods: web}
+    - label: CPU
       unit: m
-      value: amount(objects('ResourceQuota')[0].status.used['requests.cpu']) * 1000.0
+      lines: [{label: Requested, value: used}, {label: With one more Pod, value: used + 200.0}]
       threshold: {label: Quota, value: "amount(objects('ResourceQuota')[0].spec.hard['requests.cpu']) * 1000.0"}
   goals:
   - {name: finished, title: Finish the rollout, expect: deployment('web').rolledOut}

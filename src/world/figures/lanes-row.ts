@@ -17,7 +17,12 @@ export const isBarePod = ({ group }: Lane): boolean => group.startsWith("namespa
 export function lanesRow(key: string, of: LanesRow["of"], lanes: readonly Lane[], frame: TimeFrame): LanesRow {
   const inOrder = lanes.flatMap(({ spans }) => spans).toSorted((a, b) => a.from - b.from)
   const versions = [...new Set(inOrder.map(({ version }) => version))]
-  const delays = longestDelays(lanes.flatMap((lane) => lane.delays).filter((each) => overlaps(each, frame.window)))
+  // A bracket around failed probes would only repeat their marks.
+  const delays = longestDelays(
+    lanes
+      .flatMap((lane) => lane.delays)
+      .filter((each) => each.type !== "probeFailures" && overlaps(each, frame.window)),
+  )
   const drawn = lanes.map((lane) => figureLane(lane, versions.length > 1 ? versions.at(-1) : undefined, frame))
   return {
     type: "lanes",

@@ -41,7 +41,7 @@ export function ExperimentFigure(props: Props): ReactNode {
   )
 }
 
-const rowHeights: Readonly<Record<RowSize, number>> = { requests: 64, pods: 116, lane: 58, plot: 92, bins: 140 }
+const rowHeights: Readonly<Record<RowSize, number>> = { requests: 64, pods: 130, lane: 58, plot: 92, bins: 140 }
 const chartHeight = { axes: 38, band: 16, max: 340, shrinksTo: 0.7 }
 const padding = 24
 const ifDone = (run: KeptRun | undefined): KeptRun | undefined => (run?.status === "done" ? run : undefined)
@@ -110,7 +110,7 @@ function Figure({
             results={results.slice(0, leadingResults)}
             points={points}
             runs={done}
-            curveHeight={(isWide ? 128 : 108) / Math.min(results.length, leadingResults)}
+            curveHeight={(isWide ? 148 : 108) / Math.min(results.length, leadingResults)}
           />
         ))}
       </div>
@@ -124,7 +124,7 @@ function Figure({
           </li>
         ))}
       </ul>
-      <hr className="my-1.5 border-line" />
+      <hr className="my-1.5 border-line @[600px]:my-3" />
       <div
         ref={chartRef}
         className="relative"

@@ -20,7 +20,9 @@ export function FigureSentence({ experiment: { settings }, results, run, first, 
   const [only] = settings.length === 1 ? settings : []
   const finding = run ? findingOf(results, run) : status
   const setting = run && only ? t("experiment>with", { setting: settingText(only, run.values[only.name]) }) : ""
-  const firstName = only ? `${t("experiment>first")} (${settingValueText(only, only.initial)})` : t("experiment>first")
+  const firstName = only
+    ? t("experiment>firstWith", { value: settingValueText(only, only.initial) })
+    : t("experiment>first")
   const [whole = "", short] = [results, results.slice(0, 1)].map(
     (each) => first && `${firstName}: ${findingOf(each, first)}`,
   )

@@ -11,9 +11,9 @@ const worded = { ...plain, says: { 0: "it is instant", unfinished: "it is stuck"
 
 test.each<[string, ResultPlan[], Result[]]>([
   ["No request fails", [failed], [{ value: 0 }]],
-  ["1 request fails and it takes 12 s", [failed, worded], [{ value: 1 }, { value: 12 }]],
-  ["2 requests fail and it is stuck", [failed, worded], [{ value: 2 }, { value: 30, isAtLeast: true }]],
-  ["2 requests fail and it is instant", [failed, worded], [{ value: 2 }, { value: 0 }]],
+  ["1 request fails, and it takes 12 s", [failed, worded], [{ value: 1 }, { value: 12 }]],
+  ["2 requests fail, and it is stuck", [failed, worded], [{ value: 2 }, { value: 30, isAtLeast: true }]],
+  ["2 requests fail, and it is instant", [failed, worded], [{ value: 2 }, { value: 0 }]],
   ["Drain: at least 30 s; no request fails", [failed, plain], [{ value: 0 }, { value: 30, isAtLeast: true }]],
   ["Drain: no value", [worded], [{ value: null }]],
   ["Drain: 2 s, not counting 4 failed requests", [plain], [{ value: 2, failedLeftOut: 4 }]],

@@ -45,12 +45,21 @@ export function ResultCurve(props: Props): ReactNode {
   const isCurve = setting.control === "slider"
   const [goalTop, goalBottom] = [y(goal?.atMost ?? Infinity), y(goal?.atLeast ?? -Infinity)]
   const bandHeight = Math.max(bandHeightMin, goalBottom - goalTop)
-  const hasRange = points.some(({ run }) => run.results[index]?.range)
+  const shown = points.flatMap(({ run }) => run.results[index] ?? [])
+  const hasRange = shown.some(({ range: [min, max] = [0, 0] }) => y(min) - y(max) > 3)
   return (
     <div className="relative" data-testid="result-curve">
       <p className="run-heading" style={{ height: headingHeight }}>
         <strong>{resultLabel(plan)}</strong>
-        {goal && <span className="text-ready!">{t("experiment>goal", { title: goalText(plan) })}</span>}
+        {goal && (
+          <span>
+            <svg width={12} height={8}>
+              <rect width={12} height={8} className="run-goal" />
+            </svg>
+            {t("experiment>goal", { title: goalText(plan) })}
+          </span>
+        )}
+        {isCurve && shown.some(({ isAtLeast }) => isAtLeast) && <span>▲ {t("experiment>unfinished")}</span>}
         {hasRange && (
           <span>
             <svg width={6} height={12}>

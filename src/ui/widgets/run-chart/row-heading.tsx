@@ -86,7 +86,6 @@ function stateKey(props: Omit<RowProps<LanesRow>, "first">): readonly KeyEntry[]
     .filter(([, own]) => !own.some(({ isNamed }) => isNamed))
     .map(([text, own]) => ({ text, span: own[0]?.span, width: Math.max(...own.map(({ width }) => width)) }))
     .filter(({ width }) => width >= visiblePixelsMin || !row?.of.startsWith("pod"))
-    .toSorted((a, b) => b.width - a.width)
     .map(({ text, span }) => [
       text,
       span && (

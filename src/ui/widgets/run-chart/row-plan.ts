@@ -29,7 +29,7 @@ const lanesMax = 8
 const delaysMax = 2
 /** A delay gets a bracket if it takes this share of the axis in some run. */
 const delayShareMin = 0.07
-const stretch = { min: 0.3, max: 1.7 }
+const stretch = { min: 0.3, max: 2 }
 
 export function planRows(keys: readonly string[], runs: readonly Drawing[], axis: Interval): readonly RowPlan[] {
   const plans = keys.flatMap((key): RowPlan[] => {
