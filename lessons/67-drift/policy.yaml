@@ -49,7 +49,7 @@ spec:
   experiment:
     duration: 250s
     settings:
-      heal: {label: selfHeal, choices: [false, true], labels: {false: "false", true: "true"}}
+      heal: {label: selfHeal, choices: [false, true]}
     solution: {heal: true}
     readouts:
     - {label: Drift, while: hasDrift, says: "Your change lasts {}", goal: {atMost: 10}}

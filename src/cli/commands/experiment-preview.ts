@@ -5,7 +5,8 @@ import { join } from "node:path"
 import { figureFile, figureViewerName, isFigureFile, type FigureViewer } from "../../tooling/figure-file.ts"
 import { contentLimits } from "../../worker/protocol/embed-files.ts"
 import type { Experiment, ExperimentSource } from "../../world/experiments/contract.ts"
-import { gridSize, valuesText } from "../../world/experiments/grid.ts"
+import { figureWarnings } from "../../world/experiments/check-figure.ts"
+import { gridSize, runKey, valuesText } from "../../world/experiments/grid.ts"
 import { writePreview } from "../../world/experiments/preview.ts"
 import { previewOf, storedRun, storedRunsMax, valuesToStore } from "../../world/experiments/store-runs.ts"
 import { CliError } from "../errors.ts"
@@ -73,6 +74,9 @@ function computePreview(source: ExperimentSource, experiment: Experiment): strin
     for (const problem of problems) console.error(`warning: ${problem}`)
     return run
   })
+  const byKey = new Map(runs.map((run) => [runKey(run.values), run]))
+  for (const warning of figureWarnings(experiment, (values) => byKey.get(runKey(values)) ?? storedRun(source, values)))
+    console.error(`warning: ${warning}`)
   return writePreview(previewOf(source, experiment, runs))
 }
 

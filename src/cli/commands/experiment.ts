@@ -102,7 +102,7 @@ function check(source: ExperimentSource, seeds: number): number {
       ),
   })
   for (const warning of warnings) console.error(`warning: ${warning}`)
-  if (errors.length === 0) console.log(`${source.file}: ok`)
+  if (errors.length === 0) console.log(`${source.file}: ${warnings.length > 0 ? "runs, but see the warnings" : "ok"}`)
   return report(errors)
 }
 

@@ -93,6 +93,8 @@ test.each([
 })
 
 test.each([
+  [{ readouts: [{ label: "a", value: "n", says: "{value} Pods" }] }, "write {} where"],
+  [{ rows: [{ label: "a", value: "{{ n }}" }] }, "write n, not {{ n }}"],
   [{ window: { from: "2m" } }, "window: must end after it starts"],
   [{ rows: [{ label: "a", node: "node-1", only: "changed" }] }, "applies only to a row with pods"],
   [{ rows: [{ label: "a", value: "n" }], plots: [] }, "cannot be combined with rows"],

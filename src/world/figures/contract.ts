@@ -42,6 +42,8 @@ export interface LanesRow extends Row {
 }
 
 export interface FigureLane {
+  /** Set for a StatefulSet's Pod, whose name is the same in every run. */
+  readonly name?: string
   readonly spans: readonly FigureSpan[]
   readonly marks?: readonly Pick<HistoryMark, "at" | "type">[]
   /** When its machine did not work. */

@@ -53,6 +53,7 @@ function figureLane(lane: Lane, newest: string | undefined, frame: TimeFrame): F
     ([first]) => first?.at ?? [],
   )
   return {
+    ...(lane.type === "pod" && lane.group.startsWith("statefulsets/") && { name: lane.name }),
     spans: figureSpans(spans, frame),
     ...(marks.length > 0 && { marks }),
     ...(outages.length > 0 && { outages }),

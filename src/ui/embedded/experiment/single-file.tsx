@@ -9,7 +9,10 @@ import { tolerateTranslator } from "../../platform/translator.ts"
 import { ExperimentFigure } from "../../stage/experiment/experiment-figure.tsx"
 import { ExperimentController } from "../../stage/experiment/experiment-store.ts"
 import { fragmentOf, valuesIn } from "./value-fragment.ts"
+import { addFigureFont } from "./font.ts"
 import "./figure.css"
+
+addFigureFont()
 
 /** Safari throws if a page changes its URL more than 100 times in 30 seconds, which dragging a slider would. */
 const urlIntervalMillis = 350

@@ -84,6 +84,8 @@ function Figure({
   const problems = [...state.problems, ...(current?.problems ?? [])]
   const waiting = t(state.isEngineReady ? "experiment>running" : "experiment>loading")
   const isWide = width >= 600
+  // On a phone, sliders share a line, but the texts of choices need all of it.
+  const isStacked = settings.length === 2 && settings.some(({ control }) => control === "choices")
   const preferred = chartHeightOf(figure)
   return (
     <figure
@@ -95,11 +97,12 @@ function Figure({
     >
       <FigureSentence
         {...{ experiment, results, run, first }}
+        runs={done}
         width={width - padding}
         status={problems.length > 0 ? t(current ? "experiment>failedRun" : "experiment>invalid") : waiting}
       />
       <div
-        className={`grid shrink-0 gap-x-4 gap-y-1 ${isWide || settings.length < 2 ? "auto-cols-fr grid-flow-col" : "grid-cols-2 *:odd:last:col-span-2"}`}
+        className={`grid shrink-0 gap-x-4 gap-y-1 ${isWide ? "auto-cols-fr grid-flow-col" : isStacked ? "grid-cols-1" : "grid-cols-2 *:odd:last:col-span-2"}`}
       >
         {sweeps.map(({ setting, points }) => (
           <SettingControl
@@ -110,7 +113,9 @@ function Figure({
             results={results.slice(0, leadingResults)}
             points={points}
             runs={done}
-            curveHeight={(isWide ? 148 : 108) / Math.min(results.length, leadingResults)}
+            curveHeight={
+              (isWide ? 148 : isStacked || settings.length > 2 ? 92 : 108) / Math.min(results.length, leadingResults)
+            }
           />
         ))}
       </div>

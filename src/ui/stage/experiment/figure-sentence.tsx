@@ -1,48 +1,70 @@
-import type { ReactNode } from "react"
+import { useMemo, type ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
-import type { Experiment, FigureRun } from "../../../worker/protocol/experiment.ts"
+import {
+  spacedValues,
+  type Experiment,
+  type FigureRun,
+  type SettingValue,
+} from "../../../worker/protocol/experiment.ts"
 import { labelWidth } from "../../widgets/history/labels.ts"
-import { findingOf, settingText, settingValueText, type RankedResult } from "./finding.ts"
+import { findingOf, longestFinding, longestText, settingText, settingValueText, type RankedResult } from "./finding.ts"
 
 interface Props {
   readonly experiment: Experiment
   readonly results: readonly RankedResult[]
   readonly run: FigureRun | undefined
   readonly first: FigureRun | undefined
+  readonly runs: readonly FigureRun[]
   /** Shown while there is no result. */
   readonly status: string
   readonly width: number
 }
 
-/** The result of the chosen run, and that of the first. A long sentence gets smaller, so that its height stays. */
-export function FigureSentence({ experiment: { settings }, results, run, first, status, width }: Props): ReactNode {
+/** The result of the chosen run, and that of the first. The longest sentence decides the size of all. */
+export function FigureSentence({
+  experiment: { settings },
+  results,
+  run,
+  first,
+  runs,
+  status,
+  width,
+}: Props): ReactNode {
   // Several settings would make the sentence long, and each control shows its value.
   const [only] = settings.length === 1 ? settings : []
-  const finding = run ? findingOf(results, run) : status
-  const setting = run && only ? t("experiment>with", { setting: settingText(only, run.values[only.name]) }) : ""
+  const withText = (value: SettingValue | undefined): string =>
+    only ? t("experiment>with", { setting: settingText(only, value) }) : ""
+  const longest = {
+    finding: useMemo(() => longestFinding(results, runs), [results, runs]),
+    setting: longestText((only ? spacedValues(only, 9) : []).map(withText)),
+  }
   const firstName = only
     ? t("experiment>firstWith", { value: settingValueText(only, only.initial) })
     : t("experiment>first")
   const [whole = "", short] = [results, results.slice(0, 1)].map(
     (each) => first && `${firstName}: ${findingOf(each, first)}`,
   )
-  const lines = width < 600 ? 2 : 1
-  const fitting = (12 * width * lines * (lines > 1 ? 0.88 : 0.96)) / labelWidth(`${finding} ${setting}`)
+  const { lines, fontMax } = width < 600 ? { lines: 1.8, fontMax: 15 } : { lines: 0.96, fontMax: 17 }
+  const fitting = Math.floor((12 * width * lines) / labelWidth(`${longest.finding} ${longest.setting}`))
+  const sentence = (finding: string, setting: string): ReactNode => (
+    <>
+      {finding.replaceAll(/(\d) /g, "$1\u00a0")} <span className="text-accent">{setting}</span>
+    </>
+  )
   return (
-    <figcaption
-      className="shrink-0 overflow-hidden"
-      style={{ height: lines * 20 + (lines > 1 ? 19 : 24) }}
-      data-testid="finding"
-    >
-      <p className="leading-5" style={{ fontSize: Math.max(13, Math.min(lines > 1 ? 15 : 17, Math.floor(fitting))) }}>
-        <strong className={run ? "font-semibold" : "font-normal text-muted"}>
-          {finding.replaceAll(/(\d) /g, "$1\u00a0")}
-        </strong>{" "}
-        <span className={`font-semibold text-accent ${fitting >= 15 ? "inline-block" : ""}`}>{setting}</span>
+    <figcaption className="shrink-0 pb-1 @[600px]:pb-2">
+      <div
+        className="grid leading-5 font-semibold wrap-anywhere *:col-start-1 *:row-start-1"
+        style={{ fontSize: Math.max(fontMax - 2, Math.min(fontMax, fitting)) }}
+      >
+        <p className="invisible">{sentence(longest.finding, longest.setting)}</p>
+        <p className={`h-0 min-h-full ${run ? "" : "font-normal text-muted"}`} data-testid="finding">
+          {run ? sentence(findingOf(results, run), withText(only && run.values[only.name])) : status}
+        </p>
+      </div>
+      <p className="h-4 truncate text-small text-muted" title={whole} data-testid="first-finding">
+        {run !== first && (labelWidth(whole) <= width ? whole : short)}
       </p>
-      {first && run !== first && (
-        <p className="truncate text-small text-muted">{labelWidth(whole) <= width ? whole : short}</p>
-      )}
     </figcaption>
   )
 }

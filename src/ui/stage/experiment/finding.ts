@@ -9,6 +9,7 @@ import type {
   Setting,
   SettingValue,
 } from "../../../worker/protocol/experiment.ts"
+import { labelWidth } from "../../widgets/history/labels.ts"
 import { amountText } from "../../widgets/run-chart/amounts.ts"
 
 /** A result, with its place in each run's `results`. */
@@ -41,9 +42,12 @@ const ownText = (texts: Readonly<Record<string, string>> = {}, key: string): str
 export const settingValueText = ({ labels, unit }: Setting, value: SettingValue): string =>
   ownText(labels, String(value)) ?? measureText(value, unit)
 
-/** "periodSeconds 3", or "strategy: Recreate". */
-export const settingText = (setting: Setting, value: SettingValue = setting.initial): string =>
-  `${setting.label}${setting.control === "choices" ? ":" : ""} ${settingValueText(setting, value)}`
+/** "periodSeconds 3", "strategy: Recreate", or only the label of a choice. */
+export function settingText(setting: Setting, value: SettingValue = setting.initial): string {
+  const label = ownText(setting.labels, String(value))
+  if (label !== undefined) return t("experiment>choice", { label })
+  return `${setting.label}${setting.control === "choices" ? ":" : ""} ${settingValueText(setting, value)}`
+}
 
 export function resultLabel({ type, label }: ResultPlan): string {
   if (type === "plotMean") return t("experiment>mean", { label })
@@ -71,12 +75,30 @@ function clauseOf(plan: ResultPlan, result: Result | undefined, isFirst: boolean
 }
 
 /** The results of a run as one phrase. */
-export function findingOf(results: readonly RankedResult[], run: FigureRun): string {
+export function findingOf(results: readonly RankedResult[], run: Pick<FigureRun, "results">): string {
   const leading = results.slice(0, leadingResults)
   const [first = "", second] = leading.map((plan, i) => clauseOf(plan, run.results[plan.index], i === 0))
   if (second === undefined) return first
   const areClauses = leading.every((plan) => wordsFor(plan, run.results[plan.index]) || plan.type === "failed")
   return areClauses ? t("experiment>both", { first, second }) : `${first}; ${second}`
+}
+
+export const longestText = (texts: readonly string[]): string =>
+  texts.reduce((longest, text) => (labelWidth(text) > labelWidth(longest) ? text : longest), "")
+
+/** Made-up results stand in for the runs that are not known yet: a wide number, and each value with its own words. */
+export function longestFinding(plans: readonly RankedResult[], runs: readonly FigureRun[]): string {
+  const results: Result[] = []
+  for (const plan of plans) {
+    const worded = Object.keys(plan.says ?? {}).filter((key) => key !== "other")
+    const widthOf = (result: Result): number => labelWidth(clauseOf(plan, result, true))
+    const candidates: readonly Result[] = [
+      ...[888, ...worded].map((value) => ({ value })),
+      ...runs.flatMap((run) => run.results[plan.index] ?? []),
+    ]
+    results[plan.index] = candidates.reduce((widest, each) => (widthOf(each) > widthOf(widest) ? each : widest))
+  }
+  return findingOf(plans, { results })
 }
 
 export function goalText({ goal, unit }: ResultPlan): string {

@@ -98,7 +98,13 @@ export function ResultCurve(props: Props): ReactNode {
             point.value === chosen ? "text-accent" : meetsGoals(point.run) ? "text-ready" : "text-line-strong"
           return (
             <g key={String(point.value)} className={color} data-testid="result-point">
-              {result?.range && <Whisker x={point.x} from={y(result.range[0])} to={y(result.range[1])} />}
+              {result?.range && (
+                <Whisker
+                  x={isCurve ? point.x : point.x - barHalfWidth(axis.pitch) - 4}
+                  from={y(result.range[0])}
+                  to={y(result.range[1])}
+                />
+              )}
               {isCurve ? (
                 point.y !== undefined && (
                   <Dot
@@ -141,6 +147,8 @@ function Dot({
   return <circle cx={x} cy={y} r={radius} fill="currentColor" />
 }
 
+const barHalfWidth = (room: number): number => Math.min(16, room / 12)
+
 interface BarProps extends Readonly<Record<"x" | "base" | "room", number>> {
   readonly y: number | undefined
   readonly text: string
@@ -148,7 +156,7 @@ interface BarProps extends Readonly<Record<"x" | "base" | "room", number>> {
 
 /** The value stands beside its bar, or over it in a narrow column. */
 function Bar({ x, y, base, room, text }: BarProps): ReactNode {
-  const half = Math.min(16, room / 12)
+  const half = barHalfWidth(room)
   const isBeside = y !== undefined && labelWidth(text) + half + 4 <= room / 2
   return (
     <>
@@ -163,7 +171,7 @@ function Bar({ x, y, base, room, text }: BarProps): ReactNode {
       )}
       <text
         x={isBeside ? x + half + 4 : x}
-        y={base - 1}
+        y={isBeside || y === undefined ? base - 1 : Math.max(headingHeight + 11, y - 4)}
         textAnchor={isBeside ? "start" : "middle"}
         className="history-halo"
       >

@@ -85,10 +85,23 @@ export interface ShapeWords {
 
 const phasesMax = 6
 
+/** Joins steps in one direction into one rise or fall. */
+function withoutStairs(phases: readonly Phase[]): readonly Phase[] {
+  const joined: Phase[] = []
+  for (const phase of phases) {
+    const [step, landing] = [joined.at(-2), joined.at(-1)]
+    const goesOn = phase.type !== "gap" && step?.type === phase.type && landing?.type === "steady"
+    if (goesOn) joined.splice(-2, 2, { ...phase, from: step.from })
+    else joined.push(phase)
+  }
+  return joined
+}
+
 /** "0% until 12:04:05, then rose to 87% by 12:04:40, then stayed there until 12:06:10". */
 export function shapeText(samples: Samples, height: number, words: ShapeWords): string {
   const { t, valueText, timeText } = words
-  const phases = phasesOf(samples, height)
+  const exact = phasesOf(samples, height)
+  const phases = exact.length > phasesMax ? withoutStairs(exact) : exact
   const valuesIn = (from: number, until: number): readonly number[] =>
     samples.slice(from, until + 1).filter((value) => value !== null)
   const textAt = (index: number): string => valueText(samples[index] ?? 0)

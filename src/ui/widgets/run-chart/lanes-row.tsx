@@ -114,6 +114,11 @@ function Lane({ lane, ...props }: Omit<RowProps<LanesRow>, "first"> & { readonly
         </g>
       ))}
       <g pointerEvents="none">
+        {lane.name !== undefined && height >= 8 && (
+          <text x={scale.left - 5} y={height / 2 + 4} textAnchor="end" className="run-note">
+            {labelWidth(lane.name) < scale.left ? lane.name : lane.name.replace(/.*-/, "…-")}
+          </text>
+        )}
         {outages.length > 0 && <Hatching id={hatching} />}
         {outages.map((outage) => (
           <rect

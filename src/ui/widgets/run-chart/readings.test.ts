@@ -3,6 +3,7 @@ import { expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { readPreview } from "../../../worker/protocol/experiment.ts"
 import { runReadings } from "./readings.ts"
+import { describeRun } from "./run-reader.tsx"
 
 openCatalogue()
 
@@ -14,4 +15,13 @@ test.each([
   expect(run && runReadings(run, { from: 0, until: 35 }).find(({ name }) => name === "Requests")?.summary).toMatch(
     pattern,
   )
+})
+
+test("Pods that start one after another are read as one rise", () => {
+  const lanes = [10, 20, 30, 40].map((from) => ({
+    spans: [{ from, until: 60, state: "Ready", look: "ready" } as const],
+  }))
+  const row = { type: "lanes", key: "a", label: "Pods", of: "pods", lanes } as const
+  const { sentences } = describeRun("Run", { actions: [], rows: [row] }, ["a"], { from: 0, until: 60 }).description
+  expect(sentences[1]).toContain("then rose to 4 ready by 40 s, then stayed there")
 })

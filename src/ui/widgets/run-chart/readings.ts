@@ -115,7 +115,16 @@ function lanesContent(row: LanesRow, axis: Interval): RowContent {
     states,
     events: events.toSorted((a, b) => a.at - b.at),
     ...(lanes.length > 1 && of === "pods" && { plot }),
+    ...(of === "interval" && spans.length > 0 && { summary: intervalsSummary(spans, axis) }),
   }
+}
+
+function intervalsSummary(intervals: readonly Interval[], axis: Interval): string {
+  const time = (seconds: number): string => timeText(seconds, axis.until - axis.from)
+  const texts = intervals.map(({ from, until }) =>
+    t("runChart>interval", { length: time(until - from), from: time(from) }),
+  )
+  return shortList(figureText, texts, burstsMax)
 }
 
 function binsText({ nodes, pending, unit }: BinsRow): string {

@@ -52,9 +52,12 @@ export function readExperimentPlan(reader: ScriptReader, spec: ExperimentSpec): 
 }
 
 function readReadout(reader: ScriptReader, readout: ReadoutSpec, path: string): Measure {
-  const { label, unit, goal } = readout
+  const { label, unit, goal, says } = readout
   const type = readoutTypes.find((each) => readout[each] !== undefined) ?? "value"
-  const expression = reader.expression(readout[type] ?? "", `${path}.${type}`, type === "while" ? "bool" : "dyn")
+  const expression = readExpression(reader, readout[type] ?? "", `${path}.${type}`, type === "while" ? "bool" : "dyn")
+  const clauses = typeof says === "string" ? [says] : Object.values(says ?? {})
+  if (clauses.some((clause) => /\{[^}]/.test(clause)))
+    reader.problem(`${path}.says`, "write {} where the value belongs")
   if (goal && (goal.atLeast ?? goal.atMost) === undefined) reader.problem(`${path}.goal`, "needs atLeast or atMost")
   if ((goal?.atLeast ?? -Infinity) > (goal?.atMost ?? Infinity))
     reader.problem(`${path}.goal`, "atLeast must not be greater than atMost")
@@ -75,7 +78,7 @@ function readRow(reader: ScriptReader, spec: RowSpec, path: string): PlannedRow 
     if (spec[field] !== undefined && needed.every((each) => spec[each] === undefined))
       reader.problem(`${path}.${field}`, `applies only to a row with ${needed.join(" or ")}`)
   const measure = (label: string, source: string | number, field: string): Measure => {
-    const expression = reader.expression(String(source), `${path}.${field}`, field === "while" ? "bool" : "dyn")
+    const expression = readExpression(reader, String(source), `${path}.${field}`, field === "while" ? "bool" : "dyn")
     return { type: "plot", label, unit: spec.unit ?? unitOf(expression), expression }
   }
   const lines = (spec.lines ?? []).map(({ label, value }, i) => measure(label, value, `lines[${i}].value`))
@@ -83,6 +86,14 @@ function readRow(reader: ScriptReader, spec: RowSpec, path: string): PlannedRow 
   if (spec.while !== undefined) lines.push(measure(spec.label, spec.while, "while"))
   const threshold = spec.threshold && measure(spec.threshold.label, spec.threshold.value, "threshold.value")
   return { path, spec, lines, threshold }
+}
+
+/** Placeholders are filled in everywhere else, so authors try them here too. */
+function readExpression(reader: ScriptReader, source: string, path: string, type: "bool" | "dyn"): Condition {
+  const [placeholder, name] = /\{\{ *(\w+) *\}\}/.exec(source.replaceAll(/'[^']*'|"[^"]*"/g, "")) ?? []
+  if (placeholder)
+    reader.problem(path, `an expression names a setting without braces: write ${name}, not ${placeholder}`)
+  return reader.expression(placeholder ? "false" : source, path, type)
 }
 
 const unitOf = ({ type }: Condition): string => (type === "duration" ? "s" : "")
