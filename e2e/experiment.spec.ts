@@ -15,7 +15,7 @@ const expectStatus = (figure: FrameLocator, status: string) =>
 
 async function failedIn(figure: FrameLocator) {
   await expectStatus(figure, "done")
-  return Number(/\d+/.exec(await figure.getByTestId("finding").locator("strong").innerText())?.[0] ?? 0)
+  return Number(/^\d+/.exec(await figure.getByTestId("finding").innerText())?.[0] ?? 0)
 }
 
 /** Collects the console's warnings, and the requests for the engine, a snapshot or the page's code. */

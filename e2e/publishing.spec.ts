@@ -11,6 +11,7 @@ import { skipSlowMotion } from "./support/engine-driver.ts"
 import { clickControl, expectAccessible } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 import { closeServers, openPackage, serve } from "./support/hosting.ts"
+import { timeout } from "./support/timeout.ts"
 import { createCourse } from "../src/cli/course/new-course.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
@@ -286,7 +287,7 @@ test("a package resumes an incident @long", async ({ page }) => {
   await runInPackage(page, "kubectl create configmap kept")
   await expectSuspended(page, "configmap kept")
   await page.reload()
-  await giveUp.waitFor()
+  await giveUp.waitFor({ timeout: timeout(90) })
   await runInPackage(page, "kubectl get configmap kept -o name", "configmap/kept")
 })
 

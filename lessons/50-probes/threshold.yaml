@@ -12,11 +12,10 @@ spec:
       threshold: {label: failureThreshold, value: 3, min: 1, max: 20}
     solution: {threshold: 8}
     readouts:
-    - label: Restarts of the slow Pod
-      value: pod('slow').restarts
-      says: {0: The slow Pod starts, other: The slow Pod never starts}
-      goal: {atMost: 0}
-    - label: Time until the stuck Pod restarts
+    - label: Slow Pod ready after
+      while: "happened('start') && !pod('slow').ready"
+      says: {unfinished: The slow Pod never starts, other: The slow Pod starts}
+    - label: Stuck Pod restarted after
       while: "happened('start') && pod('stuck').restarts == 0"
       says: "the stuck one restarts after {}"
       goal: {atMost: 64}

@@ -12,7 +12,7 @@ spec:
     duration: 35s
     settings:
       surge: {label: maxSurge, min: 1, max: 3}
-      unavailable: {label: maxUnavailable, value: 3, max: 3}
+      unavailable: {label: maxUnavailable, max: 3}
       sleep: {label: preStop sleep, max: 8, unit: s}
     solution: {surge: 3, unavailable: 0, sleep: 3}
     readouts:
