@@ -36,6 +36,8 @@ const silenceAfterCreationMillis = 60_000
 const silenceAfterLoadMillis = 2_000
 /** A frame is unloaded once it has been more than half a screen out of sight for this long. */
 const releaseMillis = 5_000
+/** A figure that is almost in sight waits this long, so that it does not hold up the one that the reader sees. */
+const preloadMillis = 1_000
 
 function whenParsed(action: () => void): void {
   if (document.readyState === "loading") addEventListener("DOMContentLoaded", action)
@@ -83,8 +85,9 @@ class Cluster extends HTMLElement {
     })
     const load = this.getAttribute("load") ?? (this.matches("[loop],[experiment]") ? "visible" : "click")
     if (load === "eager") this.start()
-    if (load === "visible")
-      this.#observe(this.matches("[experiment]") ? "50%" : "0px", (isVisible) => isVisible && this.start())
+    if (load === "visible") this.#observe("0px", (isVisible) => isVisible && this.start())
+    if (load === "visible" && this.matches("[experiment]"))
+      this.#observe("50%", () => setTimeout(() => this.#isNear && this.start(), preloadMillis))
     if (this.matches("[run],[shell],[dock],[persist],[bare],[label],[poster],[files],[url-map]"))
       this.#extend((extension) => extension.connect(signal))
   }
