@@ -135,7 +135,7 @@ function Figure({
         className="relative"
         style={{ height: preferred, minHeight: preferred * chartHeight.shrinksTo }}
       >
-        {drawn && (
+        {drawn && height > 0 && (
           <div className={`h-full ${run ? "" : "opacity-40"}`}>
             {isText ? (
               <FigureText
