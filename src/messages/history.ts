@@ -117,7 +117,6 @@ export const experimentMessages = {
   loading: "Loading the simulator…",
   running: "Simulating…",
   first: "First run",
-  firstWith: "First run, with {{value}}",
   current: "This run",
   reset: "Reset",
   retry: "Try again",

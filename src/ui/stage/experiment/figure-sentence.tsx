@@ -7,7 +7,7 @@ import {
   type SettingValue,
 } from "../../../worker/protocol/experiment.ts"
 import { labelWidth } from "../../widgets/history/labels.ts"
-import { findingOf, longestFinding, longestText, settingText, settingValueText, type RankedResult } from "./finding.ts"
+import { findingOf, firstRunTexts, longestFinding, longestText, settingText, type RankedResult } from "./finding.ts"
 
 interface Props {
   readonly experiment: Experiment
@@ -38,12 +38,7 @@ export function FigureSentence({
     finding: useMemo(() => longestFinding(results, runs), [results, runs]),
     setting: longestText((only ? spacedValues(only, 9) : []).map(withText)),
   }
-  const firstName = only
-    ? t("experiment>firstWith", { value: settingValueText(only, only.initial) })
-    : t("experiment>first")
-  const [whole = "", short] = [results, results.slice(0, 1)].map(
-    (each) => first && `${firstName}: ${findingOf(each, first)}`,
-  )
+  const firstTexts = first ? firstRunTexts(results, first, withText(only?.initial)) : []
   const { lines, fontMax } = width < 600 ? { lines: 1.8, fontMax: 15 } : { lines: 0.96, fontMax: 17 }
   const fitting = Math.floor((12 * width * lines) / labelWidth(`${longest.finding} ${longest.setting}`))
   const sentence = (finding: string, setting: string): ReactNode => (
@@ -62,8 +57,8 @@ export function FigureSentence({
           {run ? sentence(findingOf(results, run), withText(only && run.values[only.name])) : status}
         </p>
       </div>
-      <p className="h-4 truncate text-small text-muted" title={whole} data-testid="first-finding">
-        {run !== first && (labelWidth(whole) <= width ? whole : short)}
+      <p className="h-4 truncate text-small text-muted" title={firstTexts[0]} data-testid="first-finding">
+        {run !== first && (firstTexts.find((text) => labelWidth(text) <= width) ?? firstTexts.at(-1))}
       </p>
     </figcaption>
   )

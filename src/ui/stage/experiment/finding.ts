@@ -83,6 +83,16 @@ export function findingOf(results: readonly RankedResult[], run: Pick<FigureRun,
   return areClauses ? t("experiment>both", { first, second }) : `${first}; ${second}`
 }
 
+/** What can be said of the first run, from the most to the least. */
+export function firstRunTexts(results: readonly RankedResult[], run: FigureRun, setting: string): readonly string[] {
+  const leading = results.slice(0, 1)
+  const [whole, short] = [findingOf(results, run), findingOf(leading, run)]
+  const value = leading.map((plan) => resultText(plan, run.results[plan.index]))
+  return [`${whole} ${setting}`, whole, `${short} ${setting}`, short, ...value].map(
+    (text) => `${t("experiment>first")}: ${text}`,
+  )
+}
+
 export const longestText = (texts: readonly string[]): string =>
   texts.reduce((longest, text) => (labelWidth(text) > labelWidth(longest) ? text : longest), "")
 
