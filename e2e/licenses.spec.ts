@@ -31,6 +31,8 @@ const notBundled: readonly string[] = [
   "dequal",
   // Imported only by js-yaml's command line.
   "argparse",
+  // Imported only by a part of use-sidecar that nothing uses.
+  "detect-node-es",
   // Declared, but never imported.
   "proxy-disposable",
   "@radix-ui/react-use-rect",

@@ -31,7 +31,7 @@ test("What if? replays an outage with a shorter probe period over the first run"
   const figure = page.getByTestId("branch-figure")
   await expect(figure).toContainText("“periodSeconds: 2”, over a faint copy of “main”", { timeout: timeout(30) })
   const finding = figure.getByTestId("run-finding")
-  await expect(finding).toHaveText(/^\d+ requests failed, now \d+$/)
+  await expect(finding).toHaveText(/^\d+ requests failed, now \d+ \(in the time shown\)$/)
   await expect(page.getByTestId("undo-toast")).toBeHidden()
   const [before = 0, after] = (await finding.innerText()).match(/\d+/g)?.map(Number) ?? []
   expect(after).toBeGreaterThan(0)
