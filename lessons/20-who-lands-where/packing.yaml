@@ -14,11 +14,11 @@ spec:
     readouts:
     - label: Running Pods
       value: deployment('report').ready
-      says: {0: No Pod runs, other: "{} of 6 Pods run"}
+      says: "{} of 6 Pods run"
     - label: Reserved
       unit: CPUs
       value: double(deployment('report').ready * cpu) / 1000.0
-      says: "{} are reserved"
+      says: {0: they reserve nothing, other: "they reserve {}"}
       goal: {atLeast: 10}
     rows:
     - {label: CPU requests on each node, bins: cpu}

@@ -15,7 +15,7 @@ spec:
     solution: {policy: Forbid}
     readouts:
     - {label: Reports finished, value: finished, says: {0: No report finishes, 1: 1 report finishes, other: "{} reports finish"}}
-    - {label: Overlap, while: running > 1, says: {0: none overlap, other: "they overlap for {}"}, goal: {atMost: 0}}
+    - {label: Overlap, while: running > 1, says: {0: none overlap, other: "two run at once for {}"}, goal: {atMost: 0}}
     rows:
     - {label: "Reports of 70 s, due every minute", pods: report}
     - {label: Two at once, while: running > 1}

@@ -7,7 +7,8 @@ spec:
   manifests: [rollout-app.yaml]
   let:
     ready: readyPods('app=web').size()
-    used: amount(objects('ResourceQuota')[0].status.used['requests.cpu']) * 1000.0
+    quota: objects('ResourceQuota')[0].status
+    free: int(amount(quota.hard['requests.cpu']) * 1000.0) - int(amount(quota.used['requests.cpu']) * 1000.0)
   timeline:
   - {name: resize, title: New Pods need 200m instead of 300m, at: 3s, do: {kubectl: set resources deployment web --requests=cpu=200m}}
   experiment:
@@ -22,11 +23,10 @@ spec:
       says: {unfinished: The rollout is stuck, other: "The rollout takes {}"}
     - {label: Fewest ready Pods, min: ready, says: {0: no Pod stays ready, 1: 1 Pod stays ready, other: "{} Pods stay ready"}}
     rows:
-    - {label: Pods (3 of 4 at first), pods: web}
-    - label: CPU
-      unit: m
-      lines: [{label: Requested, value: used}, {label: With one more Pod, value: used + 200.0}]
-      threshold: {label: Quota, value: "amount(objects('ResourceQuota')[0].spec.hard['requests.cpu']) * 1000.0"}
+    - {label: Pods (4 wanted), pods: web}
+    - label: Room in the quota for a new Pod
+      value: "free >= 200 ? 'Yes' : 'No: ' + string(free) + 'm free'"
+      colors: {"Yes": green, "No: 100m free": red, "No: 0m free": red}
   goals:
   - {name: finished, title: Finish the rollout, expect: deployment('web').rolledOut}
   - {name: serving, title: Keep two Pods ready throughout, mode: Always, expect: ready >= 2}

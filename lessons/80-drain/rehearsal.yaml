@@ -21,7 +21,7 @@ spec:
       says: {unfinished: the drain is stuck, other: "the drain takes {}"}
     rows:
     - {label: Requests, requests: users}
-    - {label: Pods on node-1, value: "pods('app=web').filter(p, p.node == 'node-1' && !p.terminating).size()"}
+    - {label: Pods on node-1, value: "pods('app=web').filter(p, p.node == 'node-1').size()"}
     - {label: Ready Pods, value: readyPods('app=web').size(), threshold: {label: minAvailable, value: available}}
   goals:
   - {name: lossless, title: Lose no request, expect: traffic('users').failed == 0}
