@@ -1,7 +1,7 @@
 // @slow
 import { join } from "node:path"
 import { expect, test, type Locator, type Page } from "@playwright/test"
-import { press } from "./support/keyboard.ts"
+import { press, typeText } from "./support/keyboard.ts"
 import { copyAll, focusText, makeChange, paste } from "./support/object-editor.ts"
 import { clickControl, savePicture, showTool } from "./support/page.ts"
 import { viewports } from "./support/sample.ts"
@@ -41,10 +41,25 @@ for (const size of ["desktop", "phone"] as const)
     await apply(editor, /web patched\s*$/)
   })
 
+for (const size of ["desktop", "phone"] as const)
+  test(`a field that Enter has put too deep is named and moved: ${size}`, async ({ page }) => {
+    await page.setViewportSize(viewports[size])
+    const editor = await openTask(page)
+    await focusText(editor)
+    await press(editor, "Control+End", "ArrowLeft")
+    await typeText(editor, "\nresources:\nrequests:\ncpu: 100m\nlimits:\ncpu: 1")
+    await expect(page.getByTestId("message")).toHaveText(/^Line \d+: limits belongs beside requests/)
+    await page.getByTestId("quick-fix").click()
+    await expect(page.getByTestId("message")).toBeHidden()
+    await apply(editor, /web patched\s*$/)
+  })
+
 test("a refused edit stays until Reset, and a finished task has no editor", async ({ page }) => {
   const editor = await openTask(page)
   await makeChange(editor, ["spec", "selector", "matchLabels"], "app: other")
-  await apply(editor, /field is immutable/)
+  await editor.getByTestId("apply").click()
+  await page.getByRole("button", { name: "Details" }).click()
+  await expect(page.getByTestId("message-details")).toContainText("field is immutable")
   expect(await copyAll(editor)).toContain("app: other")
   await editor.getByTestId("reset-manifest").click()
   await makeChange(editor, ["spec"], "replicas: 5")

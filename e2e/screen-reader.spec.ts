@@ -136,7 +136,7 @@ test("Check answers every press, F9 works in the Browser pane, and a replay is s
   await enter(page, "docker pull busybox:1.37")
   await announcements.expect(/Downloaded newer image/)
   await page.getByTestId("check").press("Enter")
-  await expect(page.getByTestId("goal-feedback")).toHaveAttribute("data-stage", /settled|unattempted/)
+  await expect(page.getByTestId("message")).toContainText("hello:1")
   await announcements.expect(/hello:1/)
   await page.getByTestId("check").press("Enter")
   await announcements.expect(/hello:1/)

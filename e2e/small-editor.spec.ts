@@ -70,7 +70,7 @@ start: []
 goals:
 - id: web
   expect: exists('Deployment', 'web')
-  unless: [{when: "true", say: ${"The Deployment does not exist. ".repeat(12)}}]
+  unless: [{when: "true", say: The Deployment does not exist.}]
 ---
 :::check{goal="web"}
 Correct the manifest, and apply it.
@@ -80,25 +80,22 @@ ${partlyValid}\`\`\`
 :::
 `
 
-test("a task's feedback scrolls an error away only on request", async ({ page }) => {
+test("a task's message is about the manifest as it is now, and leaves the task in view", async ({ page }) => {
   await page
     .context()
     .route("/refused/**", (route) =>
       route.fulfill(route.request().url().endsWith("lesson.md") ? { body: lesson } : { status: 404 }),
     )
   await page.goto("/?lesson=/refused/lesson.md")
-  const check = page.getByRole("button", { name: "Check", exact: true })
-  const [error, feedback] = [page.getByText("Apply reported errors"), page.getByTestId("why-not")]
-  await check.click()
-  await expect(feedback).toBeInViewport()
-  await page.getByTestId("manifest").getByTestId("editor-field").fill(partlyValid.replace("Web_1", "web"))
-  await page.getByTestId("manifest").getByTestId("apply").click()
-  await expect(feedback.getByTestId("feedback-restart")).toBeAttached()
-  await expect(page.getByTestId("standing")).toHaveText("Not done yet")
-  await expect(feedback).toBeInViewport()
+  const [message, field] = [page.getByTestId("message"), page.getByTestId("editor-field")]
+  await page.getByTestId("check").click()
+  await expect(message).toBeInViewport()
+  await field.fill(partlyValid.replace("Web_1", "web"))
+  await page.getByTestId("apply").click()
+  await expect(message).toContainText("Line 11: Every label in spec.selector")
+  await expect(page.getByText("Correct the manifest")).toBeInViewport()
+  await expect(page.locator(".error-tint")).toBeInViewport()
   await savePicture(page, "small-editor-feedback")
-  await expect(error).toBeInViewport()
-  await check.click()
-  await expect(error).not.toBeInViewport()
-  await expect(feedback).toBeInViewport()
+  await field.fill(partlyValid.replace("Web_1", "web").replace("wbe", "web"))
+  await expect(message).toContainText("You have not applied")
 })

@@ -39,11 +39,10 @@ const producers: Readonly<Record<string, (example: string) => string | Promise<s
   },
 }
 
-/** Ignores line breaks, the label that only the page adds to a diagnosis, and the random part of a Pod's name. */
+/** Ignores line breaks and the random part of a Pod's name. */
 const normalized = (text: string): string =>
   text
     .trim()
-    .replace(/^Diagnosis: /m, "")
     .replaceAll(/\s+/g, " ")
     .replaceAll(/-\w{8,10}-\w{5}\b/g, "-POD")
 

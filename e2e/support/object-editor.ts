@@ -16,6 +16,8 @@ export async function focusText(editor: Locator): Promise<void> {
 
 export async function copyAll(editor: Locator): Promise<string> {
   await focusText(editor)
+  // An empty field copies nothing.
+  await editor.page().evaluate(() => navigator.clipboard.writeText(""))
   await press(editor, "ControlOrMeta+a", "ControlOrMeta+c")
   return editor.page().evaluate(() => navigator.clipboard.readText())
 }

@@ -7,10 +7,11 @@ import type { Action } from "../../src/teaching/lessons/check/actions.ts"
 import type { ExperimentStep, Lesson, Prediction } from "../../src/teaching/lessons/contract.ts"
 import type { Progress } from "../../src/teaching/lessons/progress.ts"
 import { flushFocusChanges, press } from "../support/keyboard.ts"
-import { makeChange } from "../support/object-editor.ts"
+import { copyAll, focusText, makeChange, paste } from "../support/object-editor.ts"
 import { chooseAction, pressIfOffered } from "../support/page.ts"
 import { timeout } from "../support/timeout.ts"
 import { observeClock, readClock } from "./clock.ts"
+import { codeIn } from "../../src/teaching/lessons/code-blocks.ts"
 
 /** What measure.ts looks for. */
 export const selectors = {
@@ -20,6 +21,10 @@ export const selectors = {
   code: "pre:not([data-testid=excerpt]), code, textarea, .view-line > span",
   /** Long YAML scrolls by itself, so that it opens at the lines that matter. */
   excerpt: "[data-testid=excerpt], [data-testid=object-editor], [data-testid=manifest]",
+  message: "[data-testid=message]:not([data-source=waiting])",
+  editor: "[data-editor]:not([data-region=task] *)",
+  editorText: "[data-testid=monaco], [data-testid=plain-editor]",
+  editorPart: "[data-testid=apply], .error-tint",
   summary: "[data-testid=summary]",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
@@ -33,7 +38,8 @@ export const selectors = {
   control: "button, a[href], input, select, textarea, summary, [role=button], [role=tab], [role=slider]",
 }
 
-const codeBlock = "[data-testid=manifest], div:has(> pre):not([data-testid=manifest] *, [data-testid=object-editor] *)"
+const codeBlock =
+  "[data-testid=staged-editor], [data-testid=manifest], div:has(> pre):not([data-testid=manifest] *, [data-testid=object-editor] *)"
 
 export class Controls {
   readonly #page: Page
@@ -106,7 +112,7 @@ export class Controls {
   /** Presses the button of a step's code block, and waits for the command that it runs. */
   async useCode(step: number, index: number, use: "run" | "apply" | "save"): Promise<void> {
     await this.#expand(step)
-    const block = this.#step(step).locator(codeBlock).nth(index)
+    const block = await this.#codeBlock(step, index)
     if (use === "run") {
       await block.getByTestId("insert").click()
       await this.#page.locator("[data-testid=terminal][data-ready=true]").waitFor()
@@ -118,8 +124,8 @@ export class Controls {
     const end = {
       // A phone may replace the terminal with the result.
       run: this.#page.locator("body:not(:has([data-testid=terminal]:not([data-mode=ready])))"),
-      apply: block.locator("[data-testid=result][data-exit]"),
-      save: block.getByLabel("Saved"),
+      apply: block.locator("[data-testid=result][data-exit]").or(this.#control("continue")),
+      save: block.getByLabel("Saved").or(this.#control("continue")),
     }[use]
     await this.#runUntil("the command ends", async () => (await end.count()) > 0)
   }
@@ -128,8 +134,9 @@ export class Controls {
   async applyChange(step: number, index: number): Promise<void> {
     await this.#expand(step)
     const task = this.#lesson.steps[step]
-    const editor = this.#step(step).getByTestId("object-editor")
-    const change = await this.#step(step).locator(codeBlock).nth(index).locator("pre").textContent()
+    const editor = this.#control("object-editor")
+    const change = await (await this.#codeBlock(step, index)).locator("pre").textContent()
+    await this.#step(step).getByTestId("staged-editor").getByRole("button").click()
     await this.#runUntil("the object exists", () => editor.isVisible())
     await makeChange(editor, (task?.type === "check" && task.edit?.at) || [], change ?? "")
     await editor.getByTestId("apply").click()
@@ -137,6 +144,33 @@ export class Controls {
     // The editor goes when the task passes.
     const withoutResult = editor.filter({ hasNot: this.#page.getByTestId("result") })
     await this.#runUntil("the change is applied", async () => (await withoutResult.count()) === 0)
+  }
+
+  /** Makes a mistake that leaves the cluster as it is, presses Check, calls `look`, and undoes the mistake. */
+  async makeMistake(isTimed: boolean, look: (tool: "editor" | "terminal" | undefined) => Promise<void>): Promise<void> {
+    if (!(await this.#control("check").first().isVisible())) return
+    const editor = this.#page.locator(selectors.editor)
+    const text = (await editor.getByTestId("apply").isVisible()) ? await copyAll(editor) : undefined
+    const isManifest = text !== undefined && (text.trim() === "" || /^metadata:/m.test(text))
+    const terminal = this.#control("terminal")
+    // Any action would start the clock of a timed task.
+    const canType = !isTimed && (await terminal.and(this.#page.locator("[data-mode=ready]")).isVisible())
+    const tool = isManifest ? "editor" : canType ? "terminal" : undefined
+    const replaceText = async (next: string): Promise<void> => {
+      await focusText(editor)
+      await press(editor, "ControlOrMeta+a", "Delete")
+      await paste(editor, next)
+    }
+    if (isManifest) {
+      await replaceText((text.trim() || "apiVersion: v1\nkind: Pod").replace(/\n*(?=\n---|$)/, "\n name: misplaced"))
+      if (!isTimed) await editor.getByTestId("apply").click()
+    } else if (canType) {
+      await this.#control("plain-line").or(terminal.locator(".xterm")).last().click()
+      await this.#page.keyboard.type("kubectl gett pods\n")
+    }
+    await pressIfOffered(this.#control("check").first())
+    await look(tool)
+    if (isManifest && !(await pressIfOffered(editor.getByTestId("reset-manifest")))) await replaceText(text)
   }
 
   async now(): Promise<number> {
@@ -168,7 +202,7 @@ export class Controls {
     let hasSpedUp = false
     for (let polls = 1; !(await holds()); polls++) {
       if (Date.now() > deadline) throw new Error(`Timed out waiting until ${what}`)
-      // The page needs some time to show the effect of a press, and most commands need none.
+      // The page needs some time to show the effect of a paste, press, and most commands need none.
       if (setsPace && polls % 4 === 0) {
         await pressIfOffered(this.#control("following").getByTestId("run-on"))
         const { playing, skipping, speed } = await readClock(this.#page)
@@ -191,6 +225,19 @@ export class Controls {
       if (control === "slider") await field.fill(String(value))
       else await field.getByRole("radio").nth(values.indexOf(value)).check()
     }
+  }
+
+  /** A step's code block, or the editor on the stage that has it. */
+  async #codeBlock(step: number, index: number): Promise<Locator> {
+    const task = this.#lesson.steps[step]
+    // The button of a live object's editor comes between the task's blocks and those of its hints.
+    const followsObject = task?.type === "check" && task.edit !== undefined && index >= codeIn(task.blocks).length
+    const block = this.#step(step)
+      .locator(codeBlock)
+      .nth(index + Number(followsObject))
+    if ((await block.getAttribute("data-testid")) !== "staged-editor") return block
+    await block.getByRole("button").click()
+    return this.#control("task-editor")
   }
 
   async #expand(step: number): Promise<void> {

@@ -19,6 +19,11 @@ export interface Measurements {
   readonly stageShare: number
   readonly diagramTexts: readonly DrawnText[]
   readonly terminalRows: number
+  /** How many lines the editor on the stage has room for, if there is one. */
+  readonly editorLines: number | undefined
+  /** Its Apply button, and the line at fault. */
+  readonly editorParts: readonly Sighting[]
+  readonly messages: readonly Sighting[]
   readonly taskStatement: readonly Sighting[]
   readonly taskControls: readonly Sighting[]
   readonly scrollAreas: number
@@ -58,6 +63,7 @@ export function recordCanvasText(): void {
 export function measure(page: typeof selectors): Measurements {
   /** Allows for rounding and borders. */
   const slackPixels = 2
+  const linePixels = 18
   const all = (selector: string): Element[] =>
     [...document.querySelectorAll(selector)].filter((element) =>
       element.checkVisibility({ visibilityProperty: true, opacityProperty: true }),
@@ -152,6 +158,10 @@ export function measure(page: typeof selectors): Measurements {
     stageShare: (stage.width * stage.height) / (innerWidth * innerHeight),
     diagramTexts: all(`${page.diagram} *`).flatMap(textsOf),
     terminalRows: all(page.terminalRow).filter((row) => obstacleTo(row) === "").length,
+    editorLines: all(`${page.editor} :is(${page.editorText})`).map((text) => Math.floor(visibleBox(text).height / linePixels))[0],
+    // A long line may go on to the right.
+    editorParts: all(`${page.editor} :is(${page.editorPart})`).map((part) => ({ name: nameOf(part), obstacle: isOnScreen(part) ? "" : "is out of view" })),
+    messages: all(page.message).map(sight),
     taskStatement: all(page.taskStatement).slice(0, 1).map(sight),
     taskControls: all(page.taskControl).map(sight),
     scrollAreas: all(`${page.lesson}, ${page.lesson} *`)

@@ -11,8 +11,9 @@ import type { Controls } from "./controls.ts"
 export interface Moment {
   /** The step's number, as the page counts. */
   readonly step: number
-  readonly phase: "opened" | "started" | "done" | "stuck"
+  readonly phase: "opened" | "mistaken" | "started" | "done" | "stuck"
   readonly usedTerminal: boolean
+  readonly usedEditor?: boolean
 }
 
 /** The least simulated time between two code blocks. */
@@ -114,9 +115,15 @@ export class Player {
     if (!staysOnScreen) await this.#lookAtNewStep()
   }
 
-  #lookAtNewStep(): Promise<void> {
+  async #lookAtNewStep(): Promise<void> {
     this.#usedTerminal = false
-    return this.#look(this.moment("opened"))
+    await this.#look(this.moment("opened"))
+    const task = this.#lesson.steps.find((_, index) => index >= this.#position && this.#waitsAt(index))
+    if (task?.type !== "check") return
+    const isTimed = this.#lesson.script.goals?.some(({ name, within }) => name === task.goal && within !== undefined)
+    await this.#controls.makeMistake(isTimed ?? false, (tool) =>
+      this.#look({ ...this.moment("mistaken"), usedTerminal: tool === "terminal", usedEditor: tool === "editor" }),
+    )
   }
 
   /** Any answer will do where the right one depends on the run. */

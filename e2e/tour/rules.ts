@@ -12,6 +12,7 @@ const stageShareMin = 0.35
 const textPixelsMin = 12
 const namedTextPixelsMin = 13
 const terminalRowsMin = 10
+const editorLinesMin = 20
 const firstControlsMax = 12
 
 type Rule = (screen: Measurements, situation: Situation) => readonly string[]
@@ -37,9 +38,19 @@ const rules: Readonly<Record<string, Rule>> = {
     const hasMadeWayForResult = isPhone && phase === "done" && terminalRows === 0
     return when(usedTerminal && !hasMadeWayForResult && terminalRows < terminalRowsMin, `shows ${terminalRows} rows`)
   },
+  editor: ({ editorLines = editorLinesMin, editorParts }, { usedEditor = false }) => [
+    ...when(editorLines < editorLinesMin, `shows ${editorLines} lines`),
+    ...(usedEditor ? obstructed(editorParts) : []),
+    ...when(usedEditor && editorParts.length < 2, "does not show both Apply and the line at fault"),
+  ],
+  message: ({ messages }, { phase, usedEditor, usedTerminal }) => [
+    ...when(messages.length > 1, `there are ${messages.length}`),
+    ...when(phase === "mistaken" && (usedEditor || usedTerminal) && messages.length === 0, "there is none"),
+    ...obstructed(messages),
+  ],
   task: ({ taskStatement, taskControls, scrollAreas }, { phase }) => [
     // Later, the learner may have scrolled to a hint or a manifest.
-    ...(phase === "opened" ? obstructed(taskStatement) : []),
+    ...(phase === "opened" || phase === "mistaken" ? obstructed(taskStatement) : []),
     ...obstructed(taskControls),
     ...when(taskControls.length === 0, "has no status and no button"),
     ...when(scrollAreas > 1, `has ${scrollAreas} scroll areas`),

@@ -43,6 +43,7 @@ const editKubelet = "ssh node-1 'echo maxPods: 50 >> /var/lib/kubelet/config.yam
 const editUnit = "ssh node-1 'echo >> /usr/lib/systemd/system/kubelet.service; systemctl restart kubelet'"
 const manifest = "kubectl create namespace a --dry-run=client -o yaml > a.yaml"
 const nodeReader = "kubectl create clusterrole r --verb=get --resource=nodes"
+const badRelease = "kubectl rollout status deployment web; kubectl set image deployment web '*=ngnix'; sleep 5"
 const install = "helm install shop demo/nginx --set replicaCount=2"
 
 /** What the review says, the mistake, and the same change done right. */
@@ -51,6 +52,11 @@ const cases: readonly (readonly [string, readonly string[], readonly string[]])[
     "printed an error",
     ["kubectl scale deployment wbe --replicas=2"],
     ["kubectl scale deployment web --replicas=2 && kubectl get deployment wbe"],
+  ],
+  [
+    "Revision 1 worked",
+    [badRelease, "kubectl rollout restart deployment web; sleep 5", "kubectl rollout undo deployment web; sleep 9"],
+    [badRelease, "kubectl rollout undo deployment web"],
   ],
   ["not applied a.yaml", [manifest], [manifest, "kubectl apply -f a.yaml", "kubectl get ns a -o yaml > backup.yaml"]],
   ["has not been restarted", [editKubelet], [editKubelet, "ssh node-1 systemctl restart kubelet"]],

@@ -33,6 +33,7 @@ export const palette = {
 export const dock = {
   title: "Events and outline",
   editor: "Editor",
+  "task-editor": "Task editor",
   browser: "Browser",
   objects: "Objects",
   terminal: "Terminal",

@@ -12,8 +12,10 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "course>browse",
   "course>nothingOpen",
   "course>student>otherSeed",
+  "editor>editable",
   "experiment>previous",
   "lesson>back",
+  "lesson>check>beforeOpeningStep",
   "lesson>elsewhere",
   "lesson>outcome>predicted",
   "metrics>constantSummary",
@@ -33,4 +35,6 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "traffic>compared>none",
   "traffic>compared>said",
   "traffic>compared>title",
+  "why>goal>causes",
+  "why>goal>finding",
 ])

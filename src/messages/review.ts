@@ -1,6 +1,8 @@
 /** Changes of the learner that did not do what they appear to. */
 export const reviewLines = {
   "review/failed": "Your command printed an error: {{error}}",
+  "review/broken-revision":
+    "The revision that you rolled {{name}} back to is broken too. Revision {{revision}} worked, and --to-revision={{revision}} selects it.",
   "review/not-applied": "You have not applied {{path}} since you changed it.",
   "review/not-built": "You have not built an image since you changed {{path}}.",
   "review/not-restarted":

@@ -17,6 +17,8 @@ export const runFigureMessages = {
     named: "Ready Pods {{first}} {{firstWhere}}, and {{second}} {{where}}",
     same: "Ready Pods {{first}} in each run",
   },
+  restarts_one: "A container was restarted",
+  restarts_other: "Containers were restarted {{count}} times",
   trend: {
     steady: "stayed at {{from}}",
     surge: "rose from {{from}} to {{peak}} and ended at {{to}}",

@@ -488,3 +488,13 @@ test("BusyBox's nslookup is blamed only for a short name", () => {
   expect(coach("kubectl exec box -- nslookup till.shop", { cluster })?.text).toContain("give the full name")
   expect(coach("kubectl exec box -- nslookup no.shop.svc.cluster.local", { cluster })).toBeUndefined()
 })
+
+test("says that another object was changed, if the text names the task's", () => {
+  const text = "kubectl rollout restart deployment api"
+  const snippets = [{ language: "console", text, fails: false, place: "current", isShown: false }] as const
+  const goal = { id: "a", condition: "deployment('api').ready == 3" }
+  const adviceWith = (prose: string) =>
+    coach(text.replace("api", "web"), { lesson: { snippets, goal, text: prose }, facts: { feedback: "" } })?.text
+  expect(adviceWith("Replace the API's Pods.")).toBe("You restarted Deployment `web`, but the task is about `api`.")
+  expect(adviceWith("Find what is stuck.")).toBeUndefined()
+})

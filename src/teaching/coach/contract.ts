@@ -80,3 +80,16 @@ export interface Advice {
   readonly text: string
   readonly fixes: readonly Fix[]
 }
+
+/** The whole text of a manifest after a quick fix, which moves a field or repairs a line. */
+export interface QuickFix {
+  readonly type: "move" | "repair"
+  readonly text: string
+}
+
+/** How to correct a line of a manifest, counted from 1. */
+export interface Correction {
+  readonly line: number
+  readonly text: string
+  readonly fix?: QuickFix
+}

@@ -9,23 +9,13 @@ const targets = new WeakMap<Element, HTMLElement>()
  * element that does not fit. The element's own `scrollIntoView` would also scroll the page around an embed.
  */
 export function scrollIntoView(element: HTMLElement | null): void {
-  setTarget(element)
-}
-
-/** Like `scrollIntoView`, for feedback that nobody asked for. It never pushes a `[data-being-read]` out of view. */
-export function scrollUnasked(element: HTMLElement | null): void {
-  const beingRead = element?.closest("[data-scroller]")?.querySelectorAll<HTMLElement>("[data-being-read]") ?? []
-  setTarget(element, [...beingRead].find(isStartInView))
-}
-
-function setTarget(element: HTMLElement | null, kept?: HTMLElement): void {
   const scroller = element?.closest("[data-scroller]")
   if (!element || !scroller || element.parentElement?.closest("[data-no-autoscroll]")) return
   targets.set(scroller, element)
-  scrollToTarget(element, kept)
+  scrollToTarget(element)
 }
 
-function scrollToTarget(element: HTMLElement | null, kept?: HTMLElement): void {
+function scrollToTarget(element: HTMLElement | null): void {
   const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")
     if (!element || !scroller || targets.get(scroller) !== element) return
@@ -35,8 +25,7 @@ function scrollToTarget(element: HTMLElement | null, kept?: HTMLElement): void {
     const [inner, outer] = [shown.getBoundingClientRect(), scroller.getBoundingClientRect()]
     const margin = "part" in element.dataset ? 0 : marginPixels
     const below = Math.max(0, inner.bottom + margin - outer.bottom)
-    const top = Math.min(inner.top, kept?.getBoundingClientRect().top ?? Infinity)
-    scroller.scrollBy({ top: Math.min(below, top - margin - outer.top) })
+    scroller.scrollBy({ top: Math.min(below, inner.top - margin - outer.top) })
   }
   // The buttons below the scroller change in the same render, and an editor above it a little later.
   requestAnimationFrame(scroll)
@@ -59,16 +48,8 @@ export function holdInView(element: HTMLElement | null): () => void {
   return release
 }
 
-/** Call this before a `[data-scroller]` shrinks. An element that the reader has not reached yet is left alone. */
-export function keepInView(element: HTMLElement | null): void {
-  const scroller = element?.closest("[data-scroller]")
-  if (element && scroller && element.getBoundingClientRect().top < scroller.getBoundingClientRect().bottom)
-    scrollIntoView(element)
-}
-
-/** Whether an element's top edge is within its `[data-scroller]`. */
-export function isStartInView(element: HTMLElement): boolean {
-  const outer = element.closest("[data-scroller]")?.getBoundingClientRect()
-  const { top } = element.getBoundingClientRect()
-  return outer !== undefined && top >= outer.top && top < outer.bottom
+/** A ref for a message that takes its room from a lesson's text. It leaves a reader alone who is using that text. */
+export function showTaskAbove(message: HTMLElement | null): void {
+  const task = message?.closest("[data-lesson]")?.querySelector<HTMLElement>("[data-task] .task-statement")
+  if (task && !task.closest("[data-task]")?.contains(document.activeElement)) scrollIntoView(task)
 }

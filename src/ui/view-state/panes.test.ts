@@ -26,6 +26,5 @@ test("closing the pane that fills the screen brings back the diagram", () => {
   expect(withoutPane({ ...withTab(bare, "details"), maximized: "drawer" }, "drawer")).toEqual({
     ...bare,
     closedTabs: ["details"],
-    isSheetInUse: true,
   })
 })

@@ -4,6 +4,7 @@ import { isLive } from "../platform/is-live.ts"
 const tabPanes = {
   lesson: "task",
   terminal: "dock",
+  "task-editor": "editor",
   editor: "editor",
   browser: "browser",
   details: "drawer",
@@ -19,7 +20,12 @@ export type Tab = keyof typeof tabPanes
 export type PaneName = (typeof tabPanes)[Tab] | "diagram"
 
 /** A cluster run by `orrery serve` has no lessons, and no branches to compare. */
-export const tabs = (Object.keys(tabPanes) as Tab[]).filter((tab) => !isLive || (tab !== "lesson" && tab !== "compare"))
+export const allTabs = (Object.keys(tabPanes) as Tab[]).filter(
+  (tab) => !isLive || (tab !== "lesson" && tab !== "compare"),
+)
+
+/** The tools that can be opened anywhere. The task's editor exists only in a lesson's step. */
+export const tabs: readonly Tab[] = allTabs.filter((tab) => tab !== "task-editor")
 
 export const paneOf = (tab: Tab | "diagram"): PaneName => (tab === "diagram" ? tab : tabPanes[tab])
 
@@ -34,8 +40,6 @@ export interface Panes {
   readonly closedTabs: readonly Tab[]
   /** What a phone or an embed shows, which have room for one tool. */
   readonly sheet: Tab | "diagram"
-  /** Whether the user has opened or touched a tool since the lesson's step opened. A phone then gives it more room. */
-  readonly isSheetInUse: boolean
   /** Whether the editor has taken room from the drawer, with which it shares a column. */
   readonly isEditorEnlarged: boolean
   readonly maximized: PaneName | undefined
@@ -57,7 +61,6 @@ export const initialPanes = (arrangement: Arrangement): Panes => ({
   openTabs: initialTabs[arrangement],
   closedTabs: [],
   sheet: arrangement === "exam" || arrangement === "practice" ? "terminal" : "diagram",
-  isSheetInUse: false,
   isEditorEnlarged: false,
   maximized: undefined,
   timelineOpen: arrangement === "sandbox",
@@ -79,10 +82,16 @@ export const withTab = (panes: Panes, tab: Tab): Panes => ({
   ...panes,
   openTabs: [...panes.openTabs.filter((each) => each !== tab), tab],
   sheet: tab,
-  isSheetInUse: panes.isSheetInUse || tab !== "lesson",
   isEditorEnlarged: tab === "editor" || (panes.isEditorEnlarged && paneOf(tab) !== "drawer"),
   maximized: panes.maximized === paneOf(tab) ? panes.maximized : undefined,
 })
+
+/** Its pane goes back to the tool that it showed before, if any. */
+export function withoutTab(panes: Panes, tab: Tab): Panes {
+  const rest = { ...panes, openTabs: panes.openTabs.filter((each) => each !== tab) }
+  const next = shownTab(rest, paneOf(tab))
+  return next ? { ...rest, sheet: panes.sheet === tab ? next : panes.sheet } : withoutPane(panes, paneOf(tab))
+}
 
 export const withoutPane = (panes: Panes, pane: PaneName): Panes => ({
   ...panes,
@@ -94,4 +103,4 @@ export const withoutPane = (panes: Panes, pane: PaneName): Panes => ({
 
 /** The tabs that a tab bar lists: those that are open, and those that the arrangement always offers. */
 export const listedTabs = ({ openTabs, arrangement }: Panes): readonly Tab[] =>
-  tabs.filter((tab) => tab !== "lesson" && (openTabs.includes(tab) || initialTabs[arrangement].includes(tab)))
+  allTabs.filter((tab) => tab !== "lesson" && (openTabs.includes(tab) || initialTabs[arrangement].includes(tab)))

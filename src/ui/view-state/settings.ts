@@ -6,8 +6,9 @@ import {
   initialPanes,
   isTabShown,
   paneOf,
-  tabs,
+  allTabs,
   withoutPane,
+  withoutTab,
   withTab,
   type PaneName,
   type Panes,
@@ -24,7 +25,18 @@ export const narrationLevels = ["all", "users", "off"] as const
 export type Narration = (typeof narrationLevels)[number]
 
 /** The sizes that the user can set. `app/layout/split.tsx` describes them. */
-const sizedPanes = ["reader", "sandbox", "brief", "files", "browser", "panel", "dock", "editor"] as const
+const sizedPanes = [
+  "reader",
+  "sandbox",
+  "brief",
+  "files",
+  "browser",
+  "panel",
+  "dock",
+  "editor",
+  "manifest",
+  "site",
+] as const
 export type SizedPane = (typeof sizedPanes)[number]
 
 /** The user's view state. Preferences are stored, but the selection is not. */
@@ -133,7 +145,7 @@ export function setSelection(selection: string | undefined): void {
 
 /** Opens a tool in its pane. */
 export function showTab(tab: Tab): void {
-  if (!tabs.includes(tab)) return
+  if (!allTabs.includes(tab)) return
   settings.setState((state) => ({
     ...withTab(state, tab),
     hiddenPanes: state.hiddenPanes.filter((pane) => pane !== paneOf(tab)),
@@ -146,6 +158,8 @@ export const hidePanes = (hiddenPanes: readonly PaneName[]): void => settings.se
 export const revealTab = (tab: Tab): void => settings.setState((state) => ({ openTabs: withTab(state, tab).openTabs }))
 
 export const closePane = (pane: PaneName): void => settings.setState((state) => withoutPane(state, pane))
+
+export const closeTab = (tab: Tab): void => settings.setState((state) => withoutTab(state, tab))
 
 export function toggleTab(tab: Tab): void {
   const state = settings.getState()
@@ -168,8 +182,6 @@ export const showOnlyTabs = (openTabs: readonly Tab[]): void => settings.setStat
 
 /** Chooses what a phone or an embed shows, and leaves a maximized pane. */
 export const showSheet = (sheet: Panes["sheet"]): void => settings.setState({ sheet, maximized: undefined })
-
-export const setSheetInUse = (isSheetInUse: boolean): void => settings.setState({ isSheetInUse })
 
 export const setEditorEnlarged = (isEditorEnlarged: boolean): void =>
   settings.setState((state) => (state.isEditorEnlarged === isEditorEnlarged ? state : { isEditorEnlarged }))

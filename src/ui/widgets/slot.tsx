@@ -6,8 +6,15 @@ import { createStore } from "zustand/vanilla"
 /** A place that a layout offers for content whose state lives elsewhere. */
 interface Slot {
   readonly Place: ComponentType<ComponentProps<"div">>
-  /** Renders in the place. In a layout without one, it renders where it stands, with these classes. */
-  readonly Content: ComponentType<{ readonly fallbackClassName?: string; readonly children: ReactNode }>
+  readonly Content: ComponentType<ContentProps>
+}
+
+interface ContentProps {
+  /** In a layout without the place, the content renders where it stands, with these classes. */
+  readonly fallbackClassName?: string
+  /** Whether it is left out instead. */
+  readonly needsPlace?: boolean
+  readonly children: ReactNode
 }
 
 /** Inside this context, the content of every slot renders where it stands. */
@@ -18,9 +25,10 @@ function createSlot(): Slot {
   const register = (place: HTMLElement | null): void => store.setState({ place })
   return {
     Place: (props) => <div ref={register} {...props} />,
-    Content: function Content({ fallbackClassName, children }) {
+    Content: function Content({ fallbackClassName, needsPlace, children }) {
       const { place } = useStore(store)
       const isInPlace = use(RendersInPlace)
+      if (needsPlace && !place) return null
       return place && !isInPlace ? createPortal(children, place) : <div className={fallbackClassName}>{children}</div>
     },
   }
@@ -35,3 +43,6 @@ export const TerminalBarSlot = createSlot()
 export const SummarySlot = createSlot()
 export const TaskStatusSlot = createSlot()
 export const TaskActionsSlot = createSlot()
+export const TaskMessageSlot = createSlot()
+export const TaskEditorSlot = createSlot()
+export const TrialSlot = createSlot()

@@ -1,3 +1,4 @@
+import type { Correction } from "../../teaching/coach/contract.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { HaproxyView } from "../../kubernetes/haproxy/observe.ts"
 import type { Micros } from "../../core/base/time.ts"
@@ -573,7 +574,9 @@ export interface Checked {
   readonly type: "checked"
   readonly id: number
   /** A YAML syntax error, with 1-based line and column. Documents from that point on are not checked. */
-  readonly syntax?: { readonly line: number; readonly column: number; readonly message: string; readonly hint?: string }
+  readonly syntax?: { readonly line: number; readonly column: number; readonly message: string }
+  /** The coach's advice on the layout of the first document that has an error. */
+  readonly corrections?: readonly Correction[]
   readonly documents: readonly CheckedDocument[]
 }
 

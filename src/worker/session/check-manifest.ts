@@ -11,7 +11,7 @@ import { readToolDocuments, type YamlDocument } from "../../core/api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import { hintFor } from "../../teaching/coach/manifest/field-hints.ts"
-import { syntaxHint } from "../../teaching/coach/manifest/syntax-hints.ts"
+import { correctionsAt } from "../../teaching/coach/manifest/corrections.ts"
 import { nearest } from "../../core/base/spelling.ts"
 import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
 import type { ObjectFinder } from "../../world/cluster/served.ts"
@@ -42,16 +42,14 @@ export function checkText(
   { hasHints = true, images = [], findLive = () => undefined }: Partial<CheckOptions> = {},
 ): Omit<Checked, "type" | "id"> {
   const { documents, problem } = readToolDocuments(text)
-  const checkAll = (): readonly CheckedDocument[] =>
-    documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images, findLive }))
-  if (problem) {
-    const hint = hasHints ? syntaxHint(text, problem, registry)?.text : undefined
-    return { syntax: { ...problem, ...(hint && { hint }) }, documents: checkAll() }
-  }
   const scenario = documents.find(({ value }) => isObject(value) && value["kind"] === "Scenario")
-  return {
-    documents: scenario ? [checkScenario(text, files, scenario)] : checkAll(),
-  }
+  if (scenario && !problem) return { documents: [checkScenario(text, files, scenario)] }
+  const checked = documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images, findLive }))
+  const hasError = ({ problems, index }: CheckedDocument): boolean =>
+    problems.some(({ severity }) => severity === "error") || documents[index]?.duplicate !== undefined
+  const faulty = problem ?? checked.find(hasError)
+  const corrections = hasHints && faulty ? correctionsAt(text, faulty.line, registry, problem) : []
+  return { documents: checked, ...(problem && { syntax: problem }), ...(corrections.length > 0 && { corrections }) }
 }
 
 /** A scenario is not an API object, so the scenario parser validates it. */
@@ -155,6 +153,7 @@ const quantityField = /(^|\.)(sizeLimit$|(requests|limits|capacity|hard|default|
 function quantityPath(value: Json | undefined, path = ""): string | undefined {
   if (typeof value === "string") return quantityField.test(path) && !quantity.test(value) ? path : undefined
   if (typeof value !== "object" || value === null) return undefined
+  if (/\.resources\.(requests|limits)\./.test(path)) return path
   const pathOf = (key: string): string => (Array.isArray(value) ? `${path}[${key}]` : path ? `${path}.${key}` : key)
   return Object.entries(value)
     .map(([key, each]) => quantityPath(each, pathOf(key)))

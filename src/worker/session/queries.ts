@@ -17,6 +17,7 @@ import type { SessionState } from "./session-state.ts"
 import { panelContent } from "../../teaching/lessons/panels/content.ts"
 import { downloadErrors, failedDownloadIn } from "../protocol/downloads.ts"
 import { listSetups } from "./what-if/what-if.on-demand.ts"
+import { changes } from "../../teaching/coach/attempts.ts"
 
 type Query = RequestOf<
   | "evaluate"
@@ -88,7 +89,7 @@ export class Queries {
       }
       case "coach": {
         const advice = coach(request, { observed, can: policy.can, isPaused: !timing.isRunning })
-        return env.respond({ type: "coached", id, advice })
+        return env.respond({ type: "coached", id, advice, isAttempt: changes(request.command?.line ?? "") })
       }
       case "peek":
         return env.respond({ type: "peeked", id, ...peekAt(kernel, request.line) })

@@ -1,14 +1,8 @@
 import type { Registry } from "../../../core/api/registry.ts"
-import {
-  definitionAt,
-  definitionOf,
-  isDefined,
-  type Definition,
-  type FieldType,
-} from "../../../core/api/schema/definition.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { nearest } from "../../../core/base/spelling.ts"
+import { fieldMeant, homesBelow, shapesIn, type Struct } from "./shape.ts"
 
 /** How to correct a field. `path` is the field that the sentence is about, or "" if that is not known. */
 export interface FieldHint {
@@ -21,8 +15,9 @@ export function hintFor(document: Json, message: string, registry: Registry): Fi
   if (!isObject(document)) return undefined
   const kind = registry.byKind(textAt(document, "apiVersion"), textAt(document, "kind"))
   if (!kind) return /no matches for kind|not set|is missing/.test(message) ? typeHint(document, registry) : undefined
-  if (kind.defined || !isDefined(kind.schema)) return undefined
-  const root: Level = { name: "", value: document, definition: definitionOf(kind.schema) }
+  const struct = shapesIn(registry)(kind.apiVersion, kind.kind)
+  if (struct?.is !== "struct") return undefined
+  const root: Level = { name: "", value: document, struct }
   for (const [, path = ""] of message.matchAll(/unknown field "([^"]+)"/g)) {
     const text = unknownFieldHint(root, path)
     if (text !== undefined) return { path, text }
@@ -50,22 +45,21 @@ function typeHint(document: JsonObject, registry: Registry): FieldHint | undefin
 interface Level {
   readonly name: string
   readonly value: JsonObject
-  readonly definition: Definition
+  readonly struct: Struct
 }
 
-const structOf = (type: FieldType | undefined): Definition | undefined =>
-  type?.is === "ref" ? definitionAt(type.number) : type?.is === "list" ? structOf(type.of) : undefined
-
-/** The mapping under a key, or an item of the list under it. The default is the last item. */
-function enter({ value, definition }: Level, name: string, index = -1): Level | undefined {
-  const inner = structOf(definition.fields.get(name)?.type)
+/** The mapping under a key, or an item of the list under it. */
+function enter({ value, struct }: Level, name: string, index: number): Level | undefined {
+  const field = struct.field(name)
+  const inner = field?.is === "list" ? field.of : field
   const child = value[name]
   const item = Array.isArray(child) ? (child as readonly Json[]).at(index) : child
-  return inner && item !== undefined ? { name, value: isObject(item) ? item : {}, definition: inner } : undefined
+  return inner?.is === "struct" && isObject(item) ? { name, value: item, struct: inner } : undefined
 }
 
-const accepts = ({ value, definition }: Level, key: string): boolean => definition.fields.has(key) && !value[key]
+const homesMax = 3
 
+/** For a field that `misplaced.ts` cannot move, because it is misspelt, inside braces, or has no single place. */
 function unknownFieldHint(root: Level, path: string): string | undefined {
   const segments = path.split(".")
   const levels = [root]
@@ -80,53 +74,16 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   const key = segments.join(".")
   if (!Object.hasOwn(level.value, key)) return undefined
   if (key.includes("\u00a0")) return "This line has a no-break space (U+00A0). Replace it with a normal space."
-  const outer = levels.findLast((each) => each !== level && accepts(each, key))
-  const meant = nearest(
-    key,
-    [...level.definition.fields.keys()].filter((name) => !(name in level.value)),
-  )
-  const above = keyAbove(level, key)
-  if (above !== undefined) return `Indent \`${key}\` under ${above}.`
-  if (outer) {
-    const sibling = levels[levels.indexOf(outer) + 1]?.name
-    return `\`${key}\` is not a field of \`${level.name}\`. Indent it less, to line up with \`${sibling}\`, and move it above that line if more fields follow.`
-  }
+  const meant = fieldMeant(level.struct, key, Object.keys(level.value))
   if (meant) return `\`${key}\` is not a field here. Did you mean \`${meant}\`?`
-  const home = homeOf(level.definition, key)
-  return home && `\`${key}\` is not a field here. It belongs under \`${home}\`.`
-}
-
-/** Finds the mapping that ends on the lines above a key, and that would take the key if it were indented more. */
-function keyAbove(level: Level, key: string): string | undefined {
-  const keys = Object.keys(level.value)
-  let name = keys.slice(0, keys.indexOf(key)).findLast((each) => level.definition.fields.has(each))
-  for (let outer: Level | undefined = level; outer && name !== undefined;) {
-    const type = outer.definition.fields.get(name)?.type
-    if (type?.is === "map" && outer.value[name] === null) return `\`${name}\``
-    const inner = enter(outer, name)
-    if (inner && accepts(inner, key)) return type?.is === "list" ? `the item of \`${name}\`` : `\`${name}\``
-    outer = inner
-    name = Object.keys(inner?.value ?? {}).at(-1)
-  }
-  return undefined
-}
-
-const depthMax = 4
-
-/** The path to the nearest nested type that has this field, if there is just one. */
-function homeOf(definition: Definition, key: string): string | undefined {
-  let places = [{ path: [] as readonly string[], definition }]
-  for (let depth = 0; depth < depthMax; depth++) {
-    places = places.flatMap((place) =>
-      [...place.definition.fields.values()].flatMap(({ name, type }) => {
-        const inner = /^(status|initContainers|ephemeralContainers)$/.test(name) ? undefined : structOf(type)
-        return inner ? [{ path: [...place.path, name], definition: inner }] : []
-      }),
-    )
-    const homes = places.filter((place) => place.definition.fields.has(key))
-    if (homes.length > 0) return homes.length === 1 ? homes[0]?.path.join(".") : undefined
-  }
-  return undefined
+  const outer = levels.findLastIndex(({ struct }) => struct.field(key))
+  const isCollection = typeof level.value[key] === "object"
+  if (outer >= 0 && (isCollection || !levels[outer]?.value[key]))
+    return `\`${key}\` belongs beside \`${levels[outer + 1]?.name}\`, not inside it.`
+  const homes = homesBelow(level.struct, key).map((home) => `\`${home.join(".")}\``)
+  const isClear = homes.length > 0 && homes.length <= homesMax
+  if (isClear) return `\`${key}\` is not a field here. It belongs under ${homes.join(" or ")}.`
+  return `${level.name === "" ? "This kind" : `\`${level.name}\``} has no field \`${key}\`.`
 }
 
 const quantityField = /\.(sizeLimit|(requests|limits|hard|capacity|overhead)\.[^.]+)$/
@@ -185,6 +142,11 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
       path: badQuantityIn(document) ?? "",
       text: "A quantity is a number with an optional suffix, such as `250m`, `128Mi` or `1Gi`.",
     }
+  if (found === "object" && type === "string")
+    return about(`${field} holds plain values, but has a \`key: value\` pair nested in it.`)
+  if (found === "string" && type === "bool") return about(`${field} must be \`true\` or \`false\`, without quotes.`)
+  if (/lowercase RFC 1123|DNS-1035 label/.test(message))
+    return { path: "", text: "This name must consist of lowercase letters, digits and dashes." }
   const [, at = "", value = "", choices = ""] =
     /(?:(\S+): )?Unsupported value: "([^"]*)": supported values: (.*)/.exec(message) ?? []
   const meant = nearest(value, choices.match(/(?<=")\w+(?=")/g) ?? [])

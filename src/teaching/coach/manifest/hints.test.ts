@@ -37,14 +37,10 @@ function hintAfter(from: string, to: string): string | undefined {
 test.each([
   ["replicas", "replica", "Did you mean `replicas`?"],
   ["containerPort", "containerport", "Did you mean `containerPort`?"],
-  ["  name: web", "name: web", "Indent `name` under `metadata`."],
-  ["        app: web", "      app: web", "Indent `app` under `labels`."],
-  [
-    "      dnsPolicy",
-    "        dnsPolicy",
-    "Indent it less, to line up with `containers`, and move it above that line if more fields follow.",
-  ],
-  ["      dnsPolicy: Default", "      env: []", "Indent `env` under the item of `containers`."],
+  ["containerPort", "port", "Did you mean `containerPort`?"],
+  ["image: nginx", "resources: {cpu: 1}", "It belongs under `limits` or `requests`."],
+  ["image: nginx", "securityContext: {image: nginx}", "`image` belongs beside `securityContext`"],
+  ["replicas", "colour", "`spec` has no field `colour`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],
   ["replicas: 2", 'replicas: "2"', "`replicas` must be a number"],
@@ -63,5 +59,3 @@ test.each([
   ["apiVersion: ", "apiVersion:\u00a0 ", "Line 1 has a no-break space"],
   ["apiVersion", "```yaml\napiVersion", "Line 1 is a Markdown code fence."],
 ])("explains %j written as %j", (from, to, hint) => expect(hintAfter(from, to)).toContain(hint))
-
-test("has no hint for a field that is unlike any other", () => expect(hintAfter("replicas", "colour")).toBeUndefined())

@@ -3,12 +3,7 @@ import { decodeObject } from "../../../core/api/schema/decode.ts"
 import { readToolDocuments, type YamlProblem } from "../../../core/api/yaml.ts"
 import { isObject } from "../../../core/base/json.ts"
 import { textAt } from "../../../core/base/json-path.ts"
-
-/** How to correct a line, counted from 1. */
-export interface LineHint {
-  readonly line: number
-  readonly text: string
-}
+import type { Correction } from "../contract.ts"
 
 const artifacts: readonly (readonly [line: RegExp, hint: string])[] = [
   [/^ *\t/, "is indented with a tab. Use spaces."],
@@ -24,7 +19,7 @@ const shifts = [1, -1, 2, -2, 3, -3, 4, -4]
  * Finds the cause of a syntax error, which is often above the line that the parser names. It tries small repairs, and
  * reports one only if the text then parses and fits the schema.
  */
-export function syntaxHint(text: string, problem: YamlProblem, registry: Registry): LineHint | undefined {
+export function syntaxHint(text: string, problem: YamlProblem, registry: Registry): Correction | undefined {
   const lines = text.split("\n")
   const suspects = [0, -1, -2, -3, 1].map((offset) => problem.line + offset).filter((line) => lines[line - 1]?.trim())
   for (const line of suspects) {
@@ -35,9 +30,11 @@ export function syntaxHint(text: string, problem: YamlProblem, registry: Registr
   // A line with an odd indentation is likelier to be wrong than the line that it makes the parser stumble over.
   const oddness = (line: number): number => (lines[line - 1] ?? "").search(/\S/) % 2
   for (const line of suspects.toSorted((a, b) => oddness(b) - oddness(a))) {
-    const works = ([repaired]: Repair): boolean => isWellFormed(lines.with(line - 1, repaired).join("\n"), registry)
-    const hint = repairsOf(lines[line - 1] ?? "").find(works)?.[1]
-    if (hint !== undefined) return { line, text: `Line ${line} ${hint}` }
+    for (const [repaired, hint] of repairsOf(lines[line - 1] ?? "")) {
+      const fixed = lines.with(line - 1, repaired).join("\n")
+      if (isWellFormed(fixed, registry))
+        return { line, text: `Line ${line} ${hint}`, fix: { type: "repair", text: fixed } }
+    }
   }
   return undefined
 }

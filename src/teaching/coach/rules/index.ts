@@ -33,6 +33,7 @@ import { noSuchObject } from "./no-such-object.ts"
 import { notStarted } from "./not-started.ts"
 import { otherNamespace } from "./other-namespace.ts"
 import { otherNode } from "./other-node.ts"
+import { otherObject } from "./other-object.ts"
 import { pastedText } from "./pasted-text.ts"
 import { pausedClock } from "./paused-clock.ts"
 import { placeholder } from "./placeholder.ts"
@@ -129,6 +130,7 @@ export const aboutTheCluster: readonly Rule[] = [
   misspeltImage,
   deletedNeeded,
   strayObject,
+  otherObject,
   differsFromLesson,
   missingBackend,
   wholeCpus,

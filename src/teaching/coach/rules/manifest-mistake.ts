@@ -5,7 +5,8 @@ import { documentAt } from "../../../core/base/yaml-split.ts"
 import { absolute, normalizePath } from "../../../machine/shell/index.ts"
 import type { Registry } from "../../../core/api/registry.ts"
 import { hintFor, type FieldHint } from "../manifest/field-hints.ts"
-import { syntaxHint, type LineHint } from "../manifest/syntax-hints.ts"
+import type { Correction } from "../contract.ts"
+import { correctionsAt } from "../manifest/corrections.ts"
 import { manifestsOf } from "../objects.ts"
 import { advice, type CommandRule } from "../situation.ts"
 
@@ -25,13 +26,13 @@ export const manifestMistake: CommandRule = (situation) => {
   return undefined
 }
 
-type Hint = LineHint | { readonly text: string; readonly line?: undefined }
+type Hint = Correction | { readonly text: string; readonly line?: undefined }
 
 function firstHint(text: string, output: string, registry: Registry): Hint | undefined {
   const { documents, problem } = readToolDocuments(text)
   if (problem && output.includes("yaml:"))
     return (
-      syntaxHint(text, problem, registry) ?? {
+      correctionsAt(text, problem.line, registry, problem)[0] ?? {
         line: problem.line,
         text: `The YAML cannot be read at line ${problem.line}. Check the indentation and the colons there and above.`,
       }
@@ -44,6 +45,8 @@ function firstHint(text: string, output: string, registry: Registry): Hint | und
       ? (hintFor(document.value, output, registry) ?? generalHint(document.value, output))
       : undefined
     if (!hint) continue
+    const [move] = correctionsAt(text, document.line, registry)
+    if (move) return move
     if (hint.path === "") {
       unlocated ??= { text: hint.text }
       continue

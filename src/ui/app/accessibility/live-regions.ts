@@ -2,7 +2,8 @@
 // screen reader mode, the page therefore silences its own regions, and speaks their new lines through the announcer.
 // An element with `data-spoken`, such as a lesson's step, is spoken once when it arrives. One with
 // `data-spoken-changes` is a live region only in this mode. One with `data-feedback` says what a task lacks: at once when
-// a button with `data-asks-feedback` is pressed, and otherwise only if the task is not solved a moment later.
+// a button with `data-asks-feedback` is pressed, and otherwise only if the task is not solved a moment later,
+// unless it is "urgent".
 import { announce, prepareAnnouncements } from "../../platform/announce.ts"
 import { isInBackground, isReplaying } from "../../stage/narrator/attention.ts"
 import { withoutNumbers } from "../../stage/narrator/without-numbers.ts"
@@ -64,7 +65,7 @@ export function speakLiveRegions(): () => void {
     // A step is spoken only once, and has no lines while it is hidden.
     if (region.matches("[data-here]") && !spoken.has(region) && !isRendered(region)) return true
     if (isReplaying()) return !region.matches("[data-here]")
-    if (!region.matches("[data-feedback]")) return false
+    if (!region.matches("[data-feedback]:not([data-feedback=urgent])")) return false
     const now = performance.now()
     const since = waiting.get(region) ?? now
     const waits = now - since < feedbackMillis && now - askedAt > feedbackMillis
@@ -80,7 +81,7 @@ export function speakLiveRegions(): () => void {
     const button = target instanceof Element ? target.closest("[data-asks-feedback]") : null
     if (!button) return
     askedAt = performance.now()
-    const task = button.closest("li") ?? document.querySelector("[data-here]")
+    const task = button.closest("li") ?? button.closest("[data-lesson]") ?? document.querySelector("[data-here]")
     const status = button.closest("[data-task-actions]")
     const feedback = (): Element | null | undefined => task?.querySelector("[data-feedback]")
     const shown = feedback()

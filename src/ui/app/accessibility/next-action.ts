@@ -18,7 +18,9 @@ function unansweredField(button: HTMLElement | null): HTMLInputElement | undefin
 const nextControl = (): HTMLElement | null =>
   unansweredField(primaryButton()) ??
   primaryButton() ??
-  document.querySelector<HTMLElement>("[data-task-actions] :is(button, select, input):enabled") ??
+  document.querySelector<HTMLElement>(
+    "[data-task-actions] :not([data-feedback] *):is(button, select, input):enabled",
+  ) ??
   document.querySelector<HTMLElement>(":is([data-pane=task], [data-start-page]) [data-primary]:enabled")
 
 /** Says where F9 leads, or "" if nowhere. */

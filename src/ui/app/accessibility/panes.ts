@@ -8,7 +8,7 @@ const entrances = [
   "[data-card][tabindex='0']",
   "[data-command-line]",
   ".xterm textarea",
-  "[data-testid=editor] :is(textarea, .native-edit-context)",
+  "[data-editor] :is(textarea, .native-edit-context)",
   "section[tabindex]",
   "[role=slider], input",
   "[role=tab][aria-selected=true]",

@@ -21,7 +21,8 @@ function currentTask(): readonly string[] {
   const task = document.querySelector("[data-here]") ?? document.querySelector("[data-pane=task]")
   if (!task) return []
   const title = task.getAttribute("data-spoken-title")
-  return [...(title ? [title] : []), ...allSpokenLines(task)]
+  const messages = [...document.querySelectorAll("[data-task-actions] [data-feedback]")]
+  return [...(title ? [title] : []), ...[task, ...messages].flatMap(allSpokenLines)]
 }
 
 /** Says again what the learner has to do, without moving the focus. */

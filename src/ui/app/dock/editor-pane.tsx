@@ -34,6 +34,7 @@ import { PaneBar, PaneButtons } from "../../widgets/pane-bar.tsx"
 import { useScreen } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
 import { useSize } from "../../widgets/use-size.ts"
+import { useHasTaskMessage } from "../../tools/editor/use-task-message.ts"
 
 const treeBesideWidthMin = 560
 
@@ -63,6 +64,7 @@ export function Editor() {
   const taskId = useDraft(({ task }) => task?.id)
   const hasTree = useSettings(({ arrangement }) => arrangement === "project") && taskId === undefined
   const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
+  const hasMessage = useHasTaskMessage("pane") && taskId === undefined
   const problemsId = useId()
   const isRefused = useDraft(({ applied }) => Boolean(applied?.finished.exit))
   const makeRoomForErrors = (): void => {
@@ -107,8 +109,8 @@ export function Editor() {
           </div>
           {/* Even a low pane keeps some lines of the text that the errors are about. */}
           <div className="flex max-h-2/3 flex-col">
-            {hasAids && <Problems id={problemsId} hasSummary={isSandbox} />}
-            <Result hasProblemList={hasAids} />
+            {hasAids && <Problems id={problemsId} hasSummary={isSandbox} hasErrors={!hasMessage} />}
+            <Result hasProblemList={hasAids} isBrief={hasMessage} />
           </div>
         </div>
       </div>

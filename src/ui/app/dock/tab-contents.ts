@@ -8,6 +8,7 @@ import { TrafficTab } from "../../tools/traffic/index.tsx"
 import { Editor } from "./editor-pane.tsx"
 import { EventLines } from "./event-lines.tsx"
 import { Terminal } from "./terminal-pane.tsx"
+import { TaskEditorPane } from "./task-editor-pane.tsx"
 
 const Panel = lazyComponent(async () => (await import("../../stage/inspector/panel.tsx")).Panel, {
   placeholder: "late>coming",
@@ -21,6 +22,7 @@ export const tabContents: Readonly<Record<Tab, ComponentType>> = {
   lesson: LessonTab,
   details: Panel,
   editor: Editor,
+  "task-editor": TaskEditorPane,
   browser: BrowserTab,
   objects: Explorer,
   events: EventLines,

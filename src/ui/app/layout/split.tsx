@@ -1,30 +1,17 @@
-import { useLayoutEffect, useRef, type ReactNode } from "react"
+import { useId, useLayoutEffect, useRef, type ReactNode } from "react"
 import { Group, Panel, Separator, usePanelRef } from "react-resizable-panels"
 import { resizePane, settings, useSettings, type SizedPane } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
-import { isGuided, shownTab, type Arrangement } from "../../view-state/panes.ts"
+import type { Arrangement } from "../../view-state/panes.ts"
 
 const clamp = (min: number, value: number, max: number): number => Math.round(Math.min(max, Math.max(min, value)))
 
 const isArrangedFor = (arrangement: Arrangement): boolean => settings.getState().arrangement === arrangement
 
-const hasEditorAndDrawer = (): boolean =>
-  (["editor", "drawer"] as const).every((pane) => shownTab(settings.getState(), pane) !== undefined)
-
-/** The share of the window's height that a tool below a task gets. */
-const sharedHeight = (): number => (hasEditorAndDrawer() && !isArrangedFor("project") ? 0.35 : 0.52)
-
-const drawerHeight = (): number => innerHeight * (isArrangedFor("sandbox") ? 0.58 : sharedHeight())
-
-/** What is left of the drawer while the editor has its room, as a share of the window's height. */
-const smallDrawerShare = 0.2
-
-/** The pixels that an enlarged editor takes from the drawer. It takes none in a lesson, whose step may need both. */
-function takenByEditor(): number {
-  const panes = settings.getState()
-  const wasDragged = panes.sizes.panel !== undefined || (panes.sizes.editor !== undefined && !isArrangedFor("sandbox"))
-  const takesRoom = panes.isEditorEnlarged && !wasDragged && hasEditorAndDrawer() && !isGuided(panes)
-  return takesRoom ? drawerHeight() - innerHeight * smallDrawerShare : 0
+/** As a share of the window's height. In the sandbox, the drawer shares its column with the editor. */
+function drawerShare(): number {
+  if (!isArrangedFor("sandbox")) return 0.52
+  return settings.getState().isEditorEnlarged ? 0.2 : 0.58
 }
 
 /** In pixels. */
@@ -36,11 +23,14 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   files: () => clamp(300, innerWidth * 0.3, 600),
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The inspector's drawer, below a task or the editor.
-  panel: () => drawerHeight() - takenByEditor(),
+  panel: () => innerHeight * drawerShare(),
   // On a laptop, ten rows of the terminal, and more for troubleshooting.
   dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
-  // The editor below a task.
-  editor: () => innerHeight * sharedHeight() + takenByEditor(),
+  // An exam's Browser pane, below its editor.
+  editor: () => innerHeight * 0.52,
+  // The editor beside the diagram, and the Browser pane below that diagram.
+  manifest: () => clamp(400, innerWidth * 0.31, 640),
+  site: () => innerHeight * 0.36,
 }
 
 const pixelsOf = (size: SizedPane): number => settings.getState().sizes[size] ?? usualSizes[size]()
@@ -58,6 +48,7 @@ const clipped = { overflow: "clip" } as const
 /** Two areas with a border that the user can drag. */
 export function Split({ size, at, side, children }: Props): ReactNode {
   const t = useText()
+  const id = useId()
   const panel = usePanelRef()
   const group = useRef<HTMLDivElement>(null)
   const pixels = useSettings(() => pixelsOf(size))
@@ -80,7 +71,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
   const minSize = isVertical ? 96 : 200
   const sidePanel = side && (
     <Panel
-      id={`${size}-side`}
+      id={`${id}-${size}-side`}
       panelRef={panel}
       groupResizeBehavior="preserve-pixel-size"
       defaultSize={pixels}
@@ -104,7 +95,7 @@ export function Split({ size, at, side, children }: Props): ReactNode {
     >
       {at === "left" && sidePanel}
       {at === "left" && border}
-      <Panel id={`${size}-rest`} minSize={children ? minSize : 0} style={clipped}>
+      <Panel id={`${id}-${size}-rest`} minSize={children ? minSize : 0} style={clipped}>
         {children}
       </Panel>
       {at !== "left" && border}

@@ -1,10 +1,9 @@
 import type { FocusEvent, ReactNode } from "react"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
-import { useDraft } from "../../tools/editor/draft.ts"
 import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
 import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
-import { SideSlot, SummarySlot } from "../../widgets/slot.tsx"
+import { SideSlot, SummarySlot, TrialSlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { useText } from "../../widgets/text.ts"
 import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
@@ -12,34 +11,21 @@ import { PhoneWorkspace } from "./phone-workspace.tsx"
 import { Split } from "./split.tsx"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
+import { TaskEditorPane } from "../dock/task-editor-pane.tsx"
+import { isTabShown } from "../../view-state/panes.ts"
 
 /** Everything below the header. */
 export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />)
 
-/** The task, the editor and the inspector on the left; on the right, the stage above the terminal. */
+/** The task or the sandbox's editor on the left, above the inspector; on the right, the stage above the terminal. */
 function ThreeRegions(): ReactNode {
   const t = useText()
   const arrangement = useSettings((state) => state.arrangement)
-  const editor = useIsOpen("editor") && (
-    <Pane name="editor">
-      <Editor />
-    </Pane>
-  )
-  const dock = useIsOpen("dock") && (
-    <div className="h-full" data-region="terminal">
-      <TabbedPane name="dock" />
-    </div>
-  )
+  const hasTaskEditor = useSettings((state) => isTabShown(state, "task-editor"))
+  const editor = useIsOpen("editor") && <Pane name="editor">{hasTaskEditor ? <TaskEditorPane /> : <Editor />}</Pane>
+  const task = arrangement !== "sandbox" && <TaskPane />
   // A project needs the full height both for its requirements and for its files.
   const isEditorBeside = useIsWide() && arrangement === "project"
-  // A command's editor takes the stage's room, so that the task stays readable beside it.
-  const isCommandWaiting = useDraft((state) => state.task !== undefined)
-  const isEditorOnStage = isCommandWaiting && !isEditorBeside && arrangement !== "sandbox"
-  const task = arrangement !== "sandbox" && (
-    <Split size="editor" at="bottom" side={!isEditorBeside && !isEditorOnStage && editor}>
-      <TaskPane />
-    </Split>
-  )
   // At the foot of the left column, the inspector neither covers nor moves anything on the stage.
   const drawer = useIsOpen("drawer") && (
     <aside
@@ -70,11 +56,7 @@ function ThreeRegions(): ReactNode {
         <Split size="files" at="left" side={isEditorBeside && editor}>
           <div className="flex h-full flex-col">
             <div className="relative min-h-0 flex-1">
-              <Split size="dock" at="bottom" side={dock}>
-                <Covered by={isEditorOnStage && editor}>
-                  <Stage />
-                </Covered>
-              </Split>
+              <Stage editor={task && !isEditorBeside && editor} />
             </div>
             <SummarySlot.Place
               className="grid max-h-[46%] shrink-0 grid-cols-1 grid-rows-1 border-t border-line empty:hidden"
@@ -103,19 +85,42 @@ const Covered = ({ by, children }: { readonly by: ReactNode; readonly children: 
   </div>
 )
 
-function Stage(): ReactNode {
-  const browser = useIsOpen("browser") && (
-    <Pane name="browser">
-      <BrowserTab />
-    </Pane>
+/** The editor beside the diagram, above the terminal. In a narrow window, the editor covers the diagram. */
+function Stage({ editor }: { readonly editor: ReactNode }): ReactNode {
+  const isWide = useIsWide()
+  const hasDock = useIsOpen("dock")
+  const hasBrowser = useIsOpen("browser")
+  const browserPlace = !editor || !isWide ? "beside-diagram" : hasDock ? "beside-dock" : "below-diagram"
+  const browserAt = (place: typeof browserPlace): ReactNode =>
+    hasBrowser &&
+    place === browserPlace && (
+      <Pane name="browser">
+        <BrowserTab />
+      </Pane>
+    )
+  const dock = hasDock && (
+    <Split size="browser" at="right" side={browserAt("beside-dock")}>
+      <div className="h-full" data-region="terminal">
+        <TabbedPane name="dock" />
+      </div>
+    </Split>
   )
   return (
-    <div className="relative h-full" data-region="stage">
-      <Split size="browser" at="right" side={browser}>
-        <Pane name="diagram">
-          <DiagramArea />
-        </Pane>
-      </Split>
-    </div>
+    <Split size="dock" at="bottom" side={dock}>
+      <div className="relative h-full" data-region="stage">
+        <TrialSlot.Place className="stage-cover" />
+        <Split size="manifest" at="left" side={isWide && editor}>
+          <Covered by={!isWide && editor}>
+            <Split size="site" at="bottom" side={browserAt("below-diagram")}>
+              <Split size="browser" at="right" side={browserAt("beside-diagram")}>
+                <Pane name="diagram">
+                  <DiagramArea />
+                </Pane>
+              </Split>
+            </Split>
+          </Covered>
+        </Split>
+      </div>
+    </Split>
   )
 }

@@ -124,7 +124,7 @@ function Feedback({ children, ...task }: FeedbackProps): ReactNode {
   const [isShown, setIsShown] = useState(false)
   return (
     <>
-      <TaskFeedback {...task} checks={isShown ? 1 : 0} />
+      <TaskFeedback isRequirement {...task} checks={isShown ? 1 : 0} />
       <ButtonRow>
         {!isShown && (
           <Button

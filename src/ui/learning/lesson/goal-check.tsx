@@ -10,7 +10,7 @@ import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
 import { Card } from "../../widgets/card.tsx"
 import { Countdown } from "./countdown.tsx"
-import { PassedTrial } from "./passed-trial.tsx"
+import { Trial } from "./trial.tsx"
 import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../../widgets/button.tsx"
 import { useSuggestedAction } from "../../stage/diagram/suggested-action.ts"
@@ -58,7 +58,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
       </div>
       <Hints hints={check.hints} opened={hints} values={values} />
       {skipped && <p className="text-body text-muted">{t("lesson>run>passed")}</p>}
-      {!waits && goal?.hasTrial && <PassedTrial key={goal.decidedAt} goal={check.goal} />}
+      {!waits && goal?.hasTrial && <Trial key={goal.decidedAt} goal={check.goal} />}
       {waits && (
         <TaskFeedback
           lesson={lesson}

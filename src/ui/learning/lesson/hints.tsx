@@ -6,6 +6,7 @@ import { Blocks, type Values } from "./words.tsx"
 import { Button } from "../../widgets/button.tsx"
 import { scrollIntoView } from "../../platform/scroll.ts"
 import { takeHint } from "./runner/step-actions.ts"
+import { EditsOnStage } from "../../tools/editor/on-stage.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -27,7 +28,10 @@ export const Hints = ({ hints, opened, values }: Pick<Props, "hints" | "opened" 
       data-testid="hint-text"
     >
       <HintTitle number={i + 1} />
-      <Blocks blocks={hint} values={values} />
+      {/* A solution is read beside the learner's own text. */}
+      <EditsOnStage value={false}>
+        <Blocks blocks={hint} values={values} />
+      </EditsOnStage>
     </div>
   ))
 

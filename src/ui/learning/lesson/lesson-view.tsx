@@ -8,7 +8,7 @@ import { currentPart, partsOf, statusOf, walkThrough, type Part, areSolved, stag
 import { Stepper } from "./stepper.tsx"
 import { useLessonDiagram } from "./use-lesson-diagram.ts"
 import { useStepPage } from "./use-step-page.ts"
-import { useStepTools } from "./use-step-tools.ts"
+import { useStepLayout } from "./use-step-layout.ts"
 import { resumeForTask } from "./runner/watch.ts"
 import { useStepExperiment } from "./use-step-experiment.ts"
 import { languageAttributes } from "../../../core/base/language.ts"
@@ -37,7 +37,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   useLessonDiagram(lesson, walk, part)
   useHoldEvidence(isFinished)
   useStepPage(lesson, walk)
-  useStepTools(lesson, part, isFinished)
+  const { edited } = useStepLayout(lesson, part, parts[staged - 1], isFinished)
   const [revisit, setRevisit] = useState<{ readonly from: Part; readonly to: Part }>()
   const revisited = revisit?.from === part ? revisit.to : undefined
   useStepExperiment(lesson, revisited ?? part, record.attempts)
@@ -92,6 +92,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
               index={staged}
               name={nameOf(staged)}
               isFinished={isFinished}
+              edited={edited}
             />
           </div>
         </ReadingArea>

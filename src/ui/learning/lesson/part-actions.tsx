@@ -1,11 +1,10 @@
 import { ArrowRight } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
-import { TaskActionsSlot, TaskStatusSlot } from "../../widgets/slot.tsx"
+import { TaskActionsSlot, TaskMessageSlot, TaskStatusSlot } from "../../widgets/slot.tsx"
 import { NextSteps } from "./ending.tsx"
 import { IconMenu } from "../../widgets/bar-button.tsx"
 import { lazyComponent } from "../../widgets/lazy.tsx"
@@ -21,7 +20,7 @@ interface Props {
   readonly onPrevious: (() => void) | undefined
 }
 
-/** The task's status and buttons, which stay in view below the text. */
+/** The task's status, message and buttons, which stay in view below the text. */
 export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }: Props): ReactNode {
   const t = useText()
   const isFinished = onContinue !== undefined
@@ -31,12 +30,7 @@ export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }
       data-task-actions
     >
       <TaskStatusSlot.Place className="col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22" />
-      {/* A lab's page is long, and scrolling to advice at its end would lose the reader's place. */}
-      {lesson.lab && !isFinished && (
-        <div className="col-span-2 has-[>:empty]:sr-only">
-          <CoachNote place="task" />
-        </div>
-      )}
+      <TaskMessageSlot.Place className="col-span-2 max-h-[40vh] overflow-y-auto empty:hidden compact:max-h-[20vh]" />
       <fieldset className="flex min-w-0 flex-wrap items-center gap-1.5">
         <TaskActionsSlot.Place className="contents" />
         {isFinished && (

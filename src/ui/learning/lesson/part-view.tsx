@@ -1,6 +1,5 @@
 import type { ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { CoachNote } from "../../tools/advice/coach-note.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { scrollIntoView, holdInView } from "../../platform/scroll.ts"
 import { Earned } from "./ending.tsx"
@@ -11,6 +10,7 @@ import { isTabShown } from "../../view-state/panes.ts"
 import { LabNotes } from "./lab-step.tsx"
 import { column, StepList } from "./step-list.tsx"
 import { Recall } from "./recall.tsx"
+import { StepMessage } from "./step-message.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -20,6 +20,8 @@ interface Props {
   /** Its heading, for screen readers. */
   readonly name: string
   readonly isFinished: boolean
+  /** The steps whose editors are on the stage. */
+  readonly edited: readonly number[]
 }
 
 /** Brings a new part into view. It takes the focus if that was lost, but never from a field or the terminal. */
@@ -30,13 +32,13 @@ function arrive(element: HTMLElement | null): () => void {
 }
 
 /** The part on the stage: its text, its task, and the feedback or the outcome. */
-export function PartView({ lesson, record, part, index, name, isFinished }: Props): ReactNode {
-  const sharesColumn = useSettings(
-    (panes) => isTabShown(panes, "details") || (panes.arrangement === "lesson" && isTabShown(panes, "editor")),
-  )
+export function PartView({ lesson, record, part, index, name, isFinished, edited }: Props): ReactNode {
+  const sharesColumn = useSettings((panes) => isTabShown(panes, "details"))
   const isEnding = part.tasks.length === 0
+  const task = lesson.steps[part.tasks[0] ?? -1]
+  const hasOwnMessage = task?.type === "check" && task.title === undefined && !lesson.lab && !isFinished
   const render = (indexes: readonly number[]): ReactNode => (
-    <StepList lesson={lesson} record={record} indexes={indexes} />
+    <StepList lesson={lesson} record={record} indexes={indexes} edited={edited} />
   )
   return (
     <div
@@ -67,16 +69,15 @@ export function PartView({ lesson, record, part, index, name, isFinished }: Prop
           data-task
         >
           {render(part.tasks)}
-          {isFinished ? (
+          {isFinished && (
             <div ref={holdInView} className={`${column} empty:hidden`} aria-live="polite" data-task-result>
               {areSolved(lesson, part, record.walk) && <Success lesson={lesson} record={record} tasks={part.tasks} />}
               {render(part.results)}
             </div>
-          ) : (
-            !lesson.lab && <CoachNote place="task" />
           )}
         </div>
       )}
+      {!hasOwnMessage && <StepMessage />}
     </div>
   )
 }

@@ -1,9 +1,6 @@
-import { useEffect, type ReactNode } from "react"
+import type { ReactNode } from "react"
 import { languageAttributes } from "../../../core/base/language.ts"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { draft } from "../../tools/editor/draft.ts"
-import { isGuided } from "../../view-state/panes.ts"
-import { closePane, settings } from "../../view-state/settings.ts"
 import { SummarySlot } from "../../widgets/slot.tsx"
 import { useText } from "../../widgets/text.ts"
 
@@ -15,11 +12,6 @@ interface Props {
 /** A lesson's summary takes the place of the terminal and the editor, so that the ending fits on one screen. */
 export function Summary({ lesson, children }: Props): ReactNode {
   const t = useText()
-  useEffect(() => {
-    if (!isGuided(settings.getState())) return
-    closePane("dock")
-    if (!draft.getState().task) closePane("editor")
-  }, [])
   return (
     <SummarySlot.Content>
       <section

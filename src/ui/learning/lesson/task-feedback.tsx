@@ -8,13 +8,16 @@ import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario
 import { useProgress } from "../course/progress.ts"
 import { onInput } from "../../cluster/engine/connection.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
-import { scrollIntoView, scrollUnasked } from "../../platform/scroll.ts"
+import { scrollIntoView } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
-import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
 import { Button } from "../../widgets/button.tsx"
-import { Countdown } from "./countdown.tsx"
 import { restartStep } from "./runner/step-actions.ts"
+import { chooseMessage, goalMessages, type Message } from "../../tools/why/choose-message.ts"
+import { MessageView } from "../../tools/why/message-view.tsx"
+import { useFailedCheck } from "../../view-state/failed-check.ts"
+import { noteClasses, StepMessage } from "./step-message.tsx"
+import { Trial } from "./trial.tsx"
 
 interface Props {
   readonly lesson: Lesson
@@ -24,16 +27,25 @@ interface Props {
   readonly checks: number
   /** In slow motion, the reason is from before the learner's change: goals are evaluated on the cluster's clock. */
   readonly isOutdated?: boolean
+  /** Whether the task is a row of a checklist, which has its message inside. */
+  readonly isRequirement?: boolean
   /** Told how far the learner's latest change has got. */
   readonly onStage?: (stage: GoalReport["stage"] | undefined) => void
 }
 
 /** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
-export function TaskFeedback({ lesson, step, goal: name, checks, isOutdated = false, onStage }: Props): ReactNode {
+export function TaskFeedback({
+  lesson,
+  step,
+  goal: name,
+  checks,
+  isOutdated = false,
+  isRequirement = false,
+  onStage,
+}: Props): ReactNode {
   const t = useText()
-  const [checksAtLastAction, setChecksAtLastAction] = useState<number>()
-  useEffect(() => onInput(() => setChecksAtLastAction(checks)), [checks])
-  const hasActed = checksAtLastAction !== undefined
+  const [hasActed, setHasActed] = useState(false)
+  useEffect(() => onInput(() => setHasActed(true)), [])
   const isAsked = checks > 0 && !isOutdated
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
   const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
@@ -44,36 +56,53 @@ export function TaskFeedback({ lesson, step, goal: name, checks, isOutdated = fa
   const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
-  if (state === "waiting" && openingStep?.dueAt !== undefined)
-    return (
-      isAsked && (
-        <Note>
-          <Countdown dueAt={openingStep.dueAt} title={openingStep.title} />. {t("lesson>check>beforeOpeningStep")}
-        </Note>
-      )
-    )
-  if (state === "waiting") return isAsked && <Note>{t(isPast ? "lesson>check>rewound" : "lesson>check>early")}</Note>
-  if (state === "failed" && stage !== "settled") return null
+
+  function messages(): readonly Message[] {
+    if (state === "waiting") {
+      const reason = openingStep?.dueAt === undefined ? (isPast ? "rewound" : "early") : "beforeCountdown"
+      return isAsked ? [{ source: "waiting", text: t(`lesson>check>${reason}`) }] : []
+    }
+    if (stage !== "settled" && !(isAsked && isUnmet && state === "open")) return []
+    if (!report) return [{ source: "waiting", text: t("why>goal>checking") }]
+    return [...goalMessages(t, why, report), { source: "fallback", text: isAsked ? t("lesson>check>whyUnknown") : "" }]
+  }
   const hasTried = stage === "settled" || (stage === "unattempted" && hasActed)
-  const hasNews = report?.stage === "settled" && (why !== "" || report.text !== "" || report.causes.length > 0)
-  if (!isUnmet || !(isAsked || hasNews)) return null
+  const restart = state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
+    <Button
+      icon={Undo2}
+      disappears
+      className="order-last ml-auto text-muted"
+      title={t("course>restartStepHint")}
+      onClick={() => restartStep(lesson)}
+      data-testid="feedback-restart"
+    >
+      {t("course>restartStep")}
+    </Button>
+  )
+  const View = isRequirement ? RequirementMessage : StepMessage
   return (
-    // The note is scrolled into view again on each request, and when it grows because the attempt has settled.
-    <Note key={`${checks} ${hasNews}`} isAsked={checks > (checksAtLastAction ?? 0)}>
-      <FeedbackText why={why} report={report} otherwise={t("lesson>check>whyUnknown")} />
-      {state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
-        <Button
-          icon={Undo2}
-          disappears
-          className="mt-1"
-          title={t("course>restartStepHint")}
-          onClick={() => restartStep(lesson)}
-          data-testid="feedback-restart"
-        >
-          {t("course>restartStep")}
-        </Button>
-      )}
-    </Note>
+    <View ofGoal={messages()}>
+      {report?.trial && <Trial goal={name} report={report} />}
+      {restart}
+    </View>
+  )
+}
+
+function RequirementMessage({
+  ofGoal,
+  children,
+}: {
+  readonly ofGoal: readonly Message[]
+  readonly children: ReactNode
+}): ReactNode {
+  const choice = chooseMessage(ofGoal)
+  useFailedCheck(choice && choice.shown.source !== "waiting" ? choice.shown.text : "")
+  return (
+    choice && (
+      <Note key={choice.shown.source}>
+        <MessageView choice={choice}>{children}</MessageView>
+      </Note>
+    )
   )
 }
 
@@ -91,22 +120,9 @@ function questionAt(lesson: Lesson, step: number, goal: string, values: LessonSt
   return { goal, after: lesson.steps.slice(0, first).flatMap(goalsIn), given }
 }
 
-interface NoteProps {
-  readonly isAsked?: boolean
-  readonly children: ReactNode
-}
-
-/** Scrolls into view once, when it appears. */
-export function Note({ isAsked = true, children }: NoteProps): ReactNode {
-  const [wasAsked] = useState(isAsked)
-  return (
-    <output
-      ref={wasAsked ? scrollIntoView : scrollUnasked}
-      className="appear rounded-lg border border-l-3 border-line border-l-not-ready bg-canvas px-3 py-2"
-      data-feedback
-      data-testid="why-not"
-    >
-      {children}
-    </output>
-  )
-}
+/** Feedback within the text. It scrolls into view when it appears. */
+export const Note = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <output ref={scrollIntoView} className={noteClasses} data-feedback data-testid="why-not">
+    {children}
+  </output>
+)

@@ -10,10 +10,6 @@ import { submitExperiment } from "./runner/step-actions.ts"
 vi.mock("../../view-state/staged-experiment.ts", () => ({ useExperimentSource: vi.fn<() => void>() }))
 vi.mock("./runner/step-actions.ts", () => ({ submitExperiment: vi.fn<() => void>() }))
 vi.mock("./runner/position.ts", () => ({ lessonRecordOf: () => ({ walk: { guesses: { solved: "surge=3" } } }) }))
-vi.mock("../../tools/editor/draft.ts", () => ({}))
-vi.mock("../../tools/coach/ask.ts", () => ({}))
-vi.mock("../../platform/use-compact.ts", () => ({}))
-vi.mock("../../view-state/settings.ts", () => ({}))
 
 openCatalogue()
 const { useStepExperiment } = await import("./use-step-experiment.ts")

@@ -5,7 +5,7 @@ import { useExperimentSource, type StagedExperiment } from "../../view-state/sta
 import type { Part } from "./parts.ts"
 import { lessonRecordOf } from "./runner/position.ts"
 import { submitExperiment } from "./runner/step-actions.ts"
-import { needsOf } from "./use-step-tools.ts"
+import { givesCommand } from "./step-layout.ts"
 
 /** Puts the part's experiment on the stage, if it has one. */
 export function useStepExperiment(lesson: Lesson, part: Part, attempt: number): void {
@@ -17,7 +17,7 @@ function experimentIn(lesson: Lesson, { text, tasks }: Part, attempt: number): S
   const step = lesson.steps[index]
   if (step?.type !== "experiment") return undefined
   const steps = [...text, index].map((each) => lesson.steps[each] as Step)
-  const panes = [needsOf(steps).terminal && "dock", steps.some(({ browser }) => browser) && "browser"] as const
+  const panes = [givesCommand(steps) && "dock", steps.some(({ browser }) => browser) && "browser"] as const
   return {
     source: step.source,
     attempt,

@@ -2,11 +2,12 @@ import { GitCompareArrows } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { causesText } from "../../../messages/explanation-text.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
-import { FeedbackText, Folded } from "../../tools/why/goal-feedback.tsx"
+import { FeedbackText } from "../../tools/why/goal-feedback.tsx"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
 import { Button } from "../../widgets/button.tsx"
 import { useText } from "../../widgets/text.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
+import { Folded } from "../../tools/why/message-view.tsx"
 
 /** Why a task's check has failed. An exam can have dozens, so there the comparison waits until it is asked for. */
 export function CheckFeedback({ goal, why }: { readonly goal: string; readonly why: string }): ReactNode {

@@ -240,6 +240,7 @@ export const tabIcons: Readonly<Record<Tab, LucideIcon>> = {
   lesson: GraduationCap,
   terminal: SquareTerminal,
   editor: PenLine,
+  "task-editor": PenLine,
   browser: Globe,
   details: PanelRight,
   objects: List,

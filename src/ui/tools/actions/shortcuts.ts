@@ -22,6 +22,10 @@ export function listenForShortcuts(): void {
     // The key is then typed where the focus has gone.
     const terminal = isClusterHidden() || !beginsCommand(event) ? undefined : terminalInput()
     if (terminal) return terminal.focus()
+    if (event.key === pageActions.terminal.key && beginsCommand(event) && !isClusterHidden()) {
+      event.preventDefault()
+      return pageActions.terminal.run()
+    }
     const found = actions.find((action) => action.key === event.key.toLowerCase())
     if (!found || isClusterHidden() || !isFree(event)) return
     event.preventDefault()

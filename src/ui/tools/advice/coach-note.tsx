@@ -1,4 +1,5 @@
 import { Lightbulb, X } from "lucide-react"
+import type { ReactNode } from "react"
 import { useStore } from "zustand"
 import type { Text } from "../../../messages/format.ts"
 import type { Fix } from "../../../worker/protocol/coach.ts"
@@ -7,11 +8,11 @@ import { useSettings } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { IconButton } from "../../widgets/icon-button.tsx"
 import { forget, recordHelp } from "../coach/ask.ts"
-import { coachStore } from "../coach/store.ts"
+import { coachStore, type Note } from "../coach/store.ts"
 import { isGuided } from "../../view-state/panes.ts"
 import { scrollIntoView } from "../../platform/scroll.ts"
 
-/** The coach's advice. `place` is a terminal tab's id, "editor", or "task", where a lesson shows all of it. */
+/** The coach's advice. `place` is a terminal tab's id, "editor", or "task", where a practice task shows all of it. */
 export function CoachNote({ place }: { readonly place: string }) {
   const t = useText()
   const isOn = useSettings(({ coach }) => coach)
@@ -33,9 +34,7 @@ export function CoachNote({ place }: { readonly place: string }) {
             <p className="min-w-0 break-words" data-testid="coach-text">
               <TextWithCode text={note.text} />
             </p>
-            {note.fixes.map((fix, i) => (
-              <FixButton key={i} fix={fix} here={note.host} />
-            ))}
+            <CoachFixes note={note} />
           </div>
           <IconButton icon={X} label={t("coach>dismiss")} className="!size-6 shrink-0" onClick={forget} />
         </div>
@@ -43,6 +42,9 @@ export function CoachNote({ place }: { readonly place: string }) {
     </div>
   )
 }
+
+export const CoachFixes = ({ note }: { readonly note: Note }): ReactNode =>
+  note.fixes.map((fix, i) => <FixButton key={i} fix={fix} here={note.host} />)
 
 function FixButton({ fix, here }: { readonly fix: Fix; readonly here: string | undefined }) {
   const t = useText()
@@ -55,7 +57,7 @@ function FixButton({ fix, here }: { readonly fix: Fix; readonly here: string | u
   return (
     <button
       type="button"
-      className="inline-flex max-w-full items-baseline gap-1.5 rounded border border-line-strong px-1.5 hover:bg-hover"
+      className="inline-flex max-w-full items-baseline gap-1.5 rounded border border-line-strong px-1.5 text-body hover:bg-hover"
       title={fix.type === "insert" ? fix.line : undefined}
       onClick={() => void apply()}
       data-testid={`coach-${fix.type}`}

@@ -1,6 +1,6 @@
 // Decides when to ask the coach. Every question follows something that the learner did, so an idle page asks none.
 import type { CommandReport, LessonReport } from "../../../worker/protocol/coach.ts"
-import { activeDraft, draft, isPlaceholder, type Draft } from "../editor/draft.ts"
+import { activeDraft, setDraftWork, draft, isPlaceholder, type Draft } from "../editor/draft.ts"
 import { isManifest } from "../editor/draft-kind.ts"
 import { unsavedPaths } from "../editor/files/copies.ts"
 import { askCoach } from "../../cluster/engine/connection.ts"
@@ -44,7 +44,9 @@ export const recordHelp = (): void => lesson?.recordHelp()
 
 async function ask(place: string | undefined, command: CommandReport | undefined): Promise<void> {
   const { policy, booted, failed } = world.getState()
-  if (isLive || !policy.can.getAdvice || failed || !booted || !settings.getState().coach) return
+  const isOfTerminal = command?.phase === "ended" && place !== "editor"
+  if (isLive || !policy.can.getAdvice || failed || !booted || !settings.getState().coach)
+    return isOfTerminal ? setDraftWork(undefined) : undefined
   const [asked, endedBefore] = [action, endedAtMillis]
   const unsavedFiles = unsavedPaths(draft.getState().tabs)
   const edited = activeDraft.getState().store.getState()
@@ -53,7 +55,9 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const wasSent = isInCluster || (at !== undefined && applied?.text === text)
   const hasManifest = !task && !wasSent && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
   const editor = hasManifest ? { path, text } : undefined
-  const advice = (await askCoach({ command, lesson: lesson?.report(), unsavedFiles, editor }))?.advice
+  const { advice, isAttempt = false } =
+    (await askCoach({ command, lesson: lesson?.report(), unsavedFiles, editor })) ?? {}
+  if (isOfTerminal && isAttempt) setDraftWork(undefined)
   // Of several mistakes in a row, the first is usually the cause of the others. Advice on a Check still replaces it.
   const keepsNote = about === "ended" && coachStore.getState().note !== undefined && (command !== undefined || !advice)
   const wasRunning = command?.phase === "running" || command?.phase === "waiting"
@@ -62,7 +66,7 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const { marks } = activeDraft.getState().store.getState()
   if (place === "editor" && advice && marks.some(({ hint }) => hint === advice.text)) return
   about = command?.phase ?? "past"
-  showNote(advice && { ...advice, place, host: command?.host })
+  showNote(advice && { ...advice, place, host: command?.host, isAboutAttempt: isAttempt })
 }
 
 function cancelTimers(): void {
@@ -137,13 +141,18 @@ world.subscribe((state, before) => {
 
 // A lesson's Check button.
 onHostEvent((event) => {
-  if (event.type === "check" && !event.passed) void ask(undefined, undefined)
+  if (event.type !== "check" || event.passed) return
+  if (activeDraft.getState().work === "edited") setDraftWork("checked")
+  // Advice on a command that only looks does not answer whether the task is done.
+  if (!coachStore.getState().note?.isAboutAttempt) dismissNote()
+  void ask(undefined, undefined)
 })
 
-function watchApply({ applied, applying, path }: Draft, before: Draft): void {
+function watchApply({ applied, applying, path, text }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()
-  // Dismiss the advice when the refusal is cleared, such as when another text is loaded.
-  if (before.applied?.finished.exit && !applied && coachStore.getState().note?.place === "editor") dismissNote()
+  // Advice on a refused text goes when that text changes, or when the refusal is cleared.
+  const isOutdated = before.applied?.finished.exit && (!applied || text !== before.text)
+  if (isOutdated && coachStore.getState().note?.place === "editor") dismissNote()
   if (!applied || applying || !before.applying) return
   const { line, stdout, stderr, exit } = applied.finished
   // The editor itself refused the text, and has said why.

@@ -7,6 +7,8 @@ export interface Note extends Advice {
   readonly place: string | undefined
   /** The machine that the command ran on; undefined for the laptop. */
   readonly host: string | undefined
+  /** Whether that command tried to change something. */
+  readonly isAboutAttempt: boolean
 }
 
 /** A line of a command's output that says "not simulated", for which the coach links to the manual. */

@@ -17,9 +17,10 @@ export function actionOf(state: Draft): keyof typeof icons {
 interface Props {
   readonly onClick: () => void
   readonly title?: string | undefined
+  readonly isSecondary?: boolean
 }
 
-export function ApplyButton({ onClick, title }: Props): ReactNode {
+export function ApplyButton({ onClick, title, isSecondary }: Props): ReactNode {
   const t = useText()
   const action = useDraft(actionOf)
   const isApplying = useDraft(({ applying }) => applying)
@@ -27,7 +28,7 @@ export function ApplyButton({ onClick, title }: Props): ReactNode {
   const isFile = useDraft(({ path }) => path !== undefined)
   return (
     <Button
-      variant="primary"
+      variant={isSecondary ? "secondary" : "primary"}
       icon={icons[action]}
       disabled={isApplying || isEmpty}
       title={title ?? t(action === "apply" && isFile ? "files>applyHint" : `editor>${action}Hint`)}

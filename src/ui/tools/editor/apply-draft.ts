@@ -5,7 +5,7 @@ import { world, type World } from "../../cluster/engine/world.ts"
 import { shellPath } from "./files/paths.ts"
 import { writeFile } from "./files/write-file.ts"
 import {
-  activateDraft,
+  setDraftWork,
   activeDraft,
   dismissApplied,
   draft,
@@ -38,7 +38,7 @@ export async function applyDraft(store = draft, send = applyText): Promise<void>
     await writeFile(path, text)
     return
   }
-  activateDraft(store)
+  setDraftWork("submitted", store)
   startApply(store)
   const finished = await (path === undefined ? send(text) : applyFile(path, text))
   const state = store.getState()

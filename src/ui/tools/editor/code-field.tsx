@@ -1,8 +1,8 @@
 import { memo, useRef, type ClipboardEventHandler, type KeyboardEventHandler, type ReactNode, type Ref } from "react"
 import { useSettings } from "../../view-state/settings.ts"
-import { isAmong, tintClass, useScrollToLine } from "./field-lines.ts"
+import { errorTintClass, isAmong, tintClass, useScrollToLine } from "./field-lines.ts"
 import { highlight, type Token } from "./highlight.ts"
-import type { Mark } from "./marks.ts"
+import { leadingError, type Mark } from "./marks.ts"
 import { groupBy } from "../../../core/base/group.ts"
 
 const tokenClasses: Readonly<Record<Token["type"], string>> = {
@@ -103,11 +103,12 @@ export function CodeField({
 
 const Lines = memo(function Lines({ text, marks, lines }: Pick<Props, "text" | "marks" | "lines">) {
   const marksByLine = groupBy(marks, ({ line }) => String(line))
+  const lineAtFault = leadingError(marks)?.line
   return highlight(text).map((pieces, row) => (
     <code
       key={row}
       data-code-line
-      className={`relative block min-h-[18px] [counter-increment:line] before:absolute before:right-full before:pr-3 before:whitespace-pre before:text-muted before:content-[counter(line)] ${isAmong(row + 1, lines) ? tintClass : ""}`}
+      className={`relative block min-h-[18px] [counter-increment:line] before:absolute before:right-full before:pr-3 before:whitespace-pre before:text-muted before:content-[counter(line)] ${row + 1 === lineAtFault ? errorTintClass : isAmong(row + 1, lines) ? tintClass : ""}`}
     >
       {marksByLine.get(String(row + 1))?.map((mark) => (
         <Underline key={`${mark.column} ${mark.message}`} mark={mark} />
@@ -171,15 +172,19 @@ function Underline({ mark: { column, endColumn, severity } }: { readonly mark: M
   )
 }
 
-/** Moves the cursor to a line and scrolls it into view. */
-export function showLine(field: HTMLTextAreaElement | null, line: number, column: number): void {
-  if (!field) return
-  const before =
-    field.value
-      .split("\n")
-      .slice(0, line - 1)
-      .join("\n").length + (line > 1 ? 1 : 0)
-  field.focus({ preventScroll: true })
-  field.setSelectionRange(before + column - 1, before + column - 1)
-  field.closest("[data-testid=plain-editor]")?.scrollTo({ top: Math.max(0, (line - 4) * rowPixels) })
+export function placeCursor(field: HTMLTextAreaElement, line: number, column: number): void {
+  const offset = field.value.split("\n", line - 1).reduce((sum, each) => sum + each.length + 1, column - 1)
+  field.setSelectionRange(offset, offset)
+}
+
+/** Scrolls a line into view. With a column, it also moves the cursor there. */
+export function showLine(field: HTMLTextAreaElement | null, line: number, column: number | undefined): void {
+  if (field && column !== undefined) {
+    field.focus({ preventScroll: true })
+    placeCursor(field, line, column)
+  }
+  const pane = field?.closest("[data-testid=plain-editor]")
+  const top = line * rowPixels
+  if (pane && (top - rowPixels < pane.scrollTop || top + rowPixels > pane.scrollTop + pane.clientHeight))
+    pane.scrollTo({ top: top - pane.clientHeight / 2 })
 }

@@ -94,8 +94,27 @@ export const draft = createDraft()
 /** The draft that the editor's components show. A manifest in a lesson provides its own. */
 export const DraftContext = createContext(draft)
 
+/** The last thing that the user did with a text. "checked": they pressed Check without applying their edit. */
+export type DraftWork = "edited" | "checked" | "submitted" | "reset"
+
+interface ActiveDraft {
+  readonly store: DraftStore
+  /** Undefined if they have since gone on in the terminal, or to another step. */
+  readonly work?: DraftWork | undefined
+}
+
 /** The draft that the user has worked on last, which is the one that the coach talks about. */
-export const activeDraft = createStore<{ readonly store: DraftStore }>()(() => ({ store: draft }))
+export const activeDraft = createStore<ActiveDraft>()(() => ({ store: draft }))
+
+export const setDraftWork = (work: DraftWork | undefined, store = activeDraft.getState().store): void =>
+  activeDraft.setState({ store, work })
+
+/** Sets a text that the user has changed. */
+export function editDraft(text: string, store: DraftStore): void {
+  if (text === store.getState().text) return
+  setDraftText(text, store)
+  setDraftWork("edited", store)
+}
 
 export const useDraft = <T>(select: (state: Draft) => T): T => useStore(use(DraftContext), select)
 
@@ -189,10 +208,8 @@ export function moveTab(from: string, to: string): void {
   })
 }
 
-export const activateDraft = (store: DraftStore): void => activeDraft.setState({ store })
-
 export const deactivateDraft = (store: DraftStore): void =>
-  activeDraft.setState((active) => (active.store === store ? { store: draft } : active))
+  activeDraft.setState((active) => (active.store === store ? { store: draft, work: undefined } : active))
 
 export const setLimitExceeded = (refused: Draft["refused"], store = draft): void => store.setState({ refused })
 

@@ -9,10 +9,11 @@ import {
   type SyntheticEvent,
 } from "react"
 import { returnToLesson } from "../../navigation/return-to-lesson.ts"
-import { draft, DraftContext, activateDraft, setLimitExceeded } from "./draft.ts"
+import { draft, DraftContext, setLimitExceeded } from "./draft.ts"
 import { watchDraft } from "./validate-draft.ts"
 import { checkLimits } from "./limits.ts"
 import { handleNanoKey } from "./nano.ts"
+import { loadIndentation } from "./indent-enter.ts"
 
 interface Props extends ComponentProps<"div"> {
   /** Ctrl+Enter. */
@@ -33,7 +34,6 @@ export function EditorFrame({ onApply, onSave, className = "", ...rest }: Props)
   const leaving = useRef(false)
   useEffect(() => watchDraft(store), [store])
   const onKey = (event: KeyboardEvent): void => {
-    activateDraft(store)
     const leaves = leaving.current && event.key === "Tab"
     leaving.current =
       (event.key === "Escape" && !document.querySelector(".suggest-widget.visible")) ||
@@ -55,6 +55,13 @@ export function EditorFrame({ onApply, onSave, className = "", ...rest }: Props)
   }
   // The `nokey` class stops React Flow from capturing the space bar. It does not recognize Monaco as a text field.
   return (
-    <div className={`nokey group/field ${className}`} onKeyDownCapture={onKey} onPasteCapture={guardPaste} {...rest} />
+    <div
+      className={`nokey group/field ${className}`}
+      onKeyDownCapture={onKey}
+      onPasteCapture={guardPaste}
+      onFocus={loadIndentation}
+      data-editor
+      {...rest}
+    />
   )
 }

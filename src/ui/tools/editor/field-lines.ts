@@ -6,6 +6,7 @@ import type { LineRange } from "./field-locator.ts"
 export const excerptPixels = 232
 
 export const tintClass = "field-tint"
+export const errorTintClass = "error-tint"
 
 export const findLines = async (text: string, at: readonly string[] | undefined): Promise<LineRange | undefined> =>
   at?.length ? (await import("./field-locator.ts")).linesOfField(text, at) : undefined

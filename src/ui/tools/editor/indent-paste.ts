@@ -3,7 +3,7 @@ import type { Draft } from "./draft.ts"
 import { isManifest } from "./draft-kind.ts"
 import { isUnaided } from "./validate-draft.ts"
 
-export const indentsPastes = (state: Draft): boolean => isManifest(state) && !isUnaided(world.getState())
+export const isIndentedByEditor = (state: Draft): boolean => isManifest(state) && !isUnaided(world.getState())
 
 /** The indentation of a field on the line after this one. */
 export const indentAfter = (line: string): string =>

@@ -27,6 +27,13 @@ interface Props {
   readonly at?: readonly string[] | undefined
 }
 
+/** "deployment/web", for a manifest with one object. */
+function objectNameIn(manifest: string): string | undefined {
+  const [kind, otherKind] = [...manifest.matchAll(/^kind: *(\w+)/gm)].map((match) => match[1])
+  const name = /^metadata:[\s{]+name: *([\w.-]+)/m.exec(manifest)?.[1]
+  return kind && name && !otherKind ? `${kind.toLowerCase()}/${name}` : undefined
+}
+
 /** A manifest or file that is edited where it stands in a text. The learner's version is kept with the activity. */
 export function InlineEditor({ original, source, file, at }: Props): ReactNode {
   const t = useText()
@@ -43,24 +50,34 @@ export function InlineEditor({ original, source, file, at }: Props): ReactNode {
     if (!draft.getState().task) replaceDraft(text)
   }
   const save = async (): Promise<void> => {
-    // A later step may go on with this manifest in the Editor pane.
-    if (path === undefined) return isTabShown(settings.getState(), "editor") && !isEmbedded ? undefined : handOver()
+    if (path === undefined) return
     // The file may hold work from the terminal or the Editor pane.
     if (onLaptop !== undefined && onLaptop !== written && onLaptop !== text) keepCopy(onLaptop)
     setWritten(text)
     if (await writeFile(path, text)) openFile(path, text)
   }
+  const saveAndApply = async (): Promise<void> => {
+    await save()
+    await applyDraft(store)
+    const isPaneInUse = isTabShown(settings.getState(), "editor") && !isEmbedded
+    // A later step may go on in the Editor pane with the last manifest that worked.
+    if (path === undefined && store.getState().applied?.finished.exit === 0 && !isPaneInUse) handOver()
+  }
   const apply = (): void => {
-    if (!isScenario(store.getState())) return void save().then(() => applyDraft(store))
+    if (!isScenario(store.getState())) return void saveAndApply()
     // Running a scenario leaves the lesson, so it is run from the Editor pane.
     handOver()
     showTab("editor")
   }
   return (
-    <InlineFrame store={store} textKey={key} isEdited={text !== original} onApply={apply} onSave={() => void save()}>
-      <span className="truncate text-small text-muted" data-unspoken={file === undefined || undefined}>
-        {file === undefined ? t("editor>editable") : <code translate="no">{file}</code>}
-      </span>
+    <InlineFrame
+      store={store}
+      name={file ?? objectNameIn(original) ?? t("editor>manifest")}
+      textKey={key}
+      isEdited={text !== original}
+      onApply={apply}
+      onSave={() => void save()}
+    >
       {onLaptop === text && <Check size={14} aria-label={t("editor>saved")} className="shrink-0 text-ready" />}
     </InlineFrame>
   )

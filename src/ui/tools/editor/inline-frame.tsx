@@ -1,7 +1,5 @@
 import { RotateCcw, Undo2 } from "lucide-react"
-import { useEffect, useId, useRef, useState, type ReactNode } from "react"
-import { useStore } from "zustand"
-import { useCompact } from "../../platform/use-compact.ts"
+import { use, useEffect, useId, useState, type ReactNode } from "react"
 import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -12,6 +10,7 @@ import {
   dismissApplied,
   DraftContext,
   setDraftText,
+  setDraftWork,
   type Draft,
   type DraftStore,
 } from "./draft.ts"
@@ -22,6 +21,10 @@ import { PlainEditor } from "./plain-editor.tsx"
 import { Problems } from "./problems.tsx"
 import { Result } from "./result.tsx"
 import { useLargeEditor } from "./use-large-editor.ts"
+import { PaneBar, PaneButtons } from "../../widgets/pane-bar.tsx"
+import { EditsOnStage, OnStage } from "./on-stage.tsx"
+import { useHasTaskMessage } from "./use-task-message.ts"
+import { RendersInPlace } from "../../widgets/slot.tsx"
 
 interface Props {
   readonly store: DraftStore
@@ -33,83 +36,99 @@ interface Props {
   readonly onApply: () => void
   readonly onSave: () => void
   readonly onFocusText?: () => void
-  /** Says what the text is. */
-  readonly children: ReactNode
+  /** That of the file or the object. */
+  readonly name: string
+  /** Follows the name. */
+  readonly children?: ReactNode
 }
 
-/** An editor within a text, with its problems, its result and its buttons. */
-export function InlineFrame({
-  store,
-  textKey,
-  isEdited,
-  isObject = false,
-  onApply,
-  onSave,
-  onFocusText,
-  children,
-}: Props): ReactNode {
-  const t = useText()
+/** The editor of a manifest, file or object that a text contains, with its result and its buttons. */
+export function InlineFrame(props: Props): ReactNode {
+  const { store, name, isEdited, isObject = false, onApply, onSave, onFocusText } = props
   const problemsId = useId()
-  const [, keep] = useKeptText(textKey)
-  const [beforeReset] = useKeptText(beforeResetOf(textKey))
+  const isOnStage = use(EditsOnStage)
+  const hasMessage = useHasTaskMessage(isOnStage ? "pane" : "text")
   const { Large, cursor, requestLoad } = useLargeEditor()
-  const frame = useRef<HTMLDivElement>(null)
-  const footer = useRef<HTMLDivElement>(null)
-  const failure = useStore(store, ({ applied }) => (applied?.finished.exit ? applied.finished : undefined))
-  const hasCompactError = useCompact() && failure !== undefined
-  // A long error must not cover the few lines of an object, or a phone's small pane.
-  const showsWholeResult = hasCompactError || isObject
-  // Shows the error together with as much as possible of the text that it is about.
-  useEffect(() => {
-    if (!failure || isObject) return
-    for (const { current } of [frame, footer]) current?.scrollIntoView({ block: "nearest" })
-  }, [failure, isObject])
-  const reset = (): void => {
-    resetManifests(textKey, store.getState().path)
-    if (failure) dismissApplied(store)
-  }
-  return (
+  const editor = (
     <DraftContext value={store}>
       <EditorFrame
-        ref={frame}
-        className="overflow-clip rounded-lg border border-line bg-canvas text-body focus-within:border-accent"
+        className={`bg-canvas text-body ${isOnStage ? "flex h-full flex-col" : "overflow-clip rounded-lg border border-line focus-within:border-accent"}`}
         onApply={onApply}
         onSave={onSave}
         onPointerEnter={requestLoad}
         onFocusCapture={requestLoad}
         data-testid={isObject ? "object-editor" : "manifest"}
       >
-        <div className="isolate" onFocusCapture={onFocusText}>
-          {Large ? <Large cursor={cursor} fits /> : <PlainEditor problemsId={problemsId} fits />}
+        {isOnStage && (
+          <PaneBar>
+            <Buttons {...props} />
+            <PaneButtons pane="editor" />
+          </PaneBar>
+        )}
+        <div className="isolate min-h-0 flex-1" onFocusCapture={onFocusText}>
+          {Large ? (
+            <Large cursor={cursor} fits={!isOnStage} />
+          ) : (
+            <PlainEditor problemsId={problemsId} fits={!isOnStage} />
+          )}
         </div>
-        <div
-          ref={footer}
-          data-being-read={hasCompactError || undefined}
-          className={`bottom-0 bg-surface ${showsWholeResult ? "not-has-[output,ul]:sticky" : "sticky"}`}
-        >
+        <div className="sticky bottom-0 bg-surface">
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
-          {isEdited && <Problems id={problemsId} hasSummary={false} grows={hasCompactError} />}
-          <Result hasProblemList={isEdited} showsCommand={!isObject} grows={showsWholeResult} />
-          <div className="flex items-center gap-1.5 border-t border-line py-1 pr-1 pl-3">
-            {children}
-            <FocusEscapeHint isBrief />
-            {isEdited ? (
-              <Button icon={RotateCcw} onClick={reset} data-testid="reset-manifest">
-                {t("editor>reset")}
-              </Button>
-            ) : (
-              beforeReset !== undefined && (
-                <Button icon={Undo2} onClick={() => keep(beforeReset)} data-testid="undo-reset">
-                  {t("editor>undoReset")}
-                </Button>
-              )
-            )}
-            <ApplyButton onClick={onApply} title={isObject ? t("editor>object>applyHint") : undefined} />
-          </div>
+          {isEdited && <Problems id={problemsId} hasSummary={false} hasErrors={!hasMessage} />}
+          <Result hasProblemList={isEdited} isBrief={hasMessage} />
+          {!isOnStage && (
+            <div className="flex items-center gap-1.5 border-t border-line p-1">
+              <Buttons {...props} />
+            </div>
+          )}
         </div>
       </EditorFrame>
     </DraftContext>
+  )
+  return isOnStage ? (
+    <OnStage name={name} store={store}>
+      {editor}
+    </OnStage>
+  ) : (
+    editor
+  )
+}
+
+function Buttons({ store, name, textKey, isEdited, isObject, onApply, children }: Props): ReactNode {
+  const t = useText()
+  const [, keep] = useKeptText(textKey)
+  const [beforeReset] = useKeptText(beforeResetOf(textKey))
+  const isOfEarlierStep = use(RendersInPlace)
+  const reset = (): void => {
+    resetManifests(textKey, store.getState().path)
+    setDraftWork("reset", store)
+    if (store.getState().applied?.finished.exit) dismissApplied(store)
+  }
+  return (
+    <>
+      <code translate="no" title={name} className="truncate px-1.5 text-small">
+        {name}
+      </code>
+      {children}
+      <FocusEscapeHint isBrief />
+      {isEdited ? (
+        <Button icon={RotateCcw} onClick={reset} data-testid="reset-manifest">
+          {t("editor>reset")}
+        </Button>
+      ) : (
+        beforeReset !== undefined && (
+          <Button icon={Undo2} className="shrink-0" onClick={() => keep(beforeReset)} data-testid="undo-reset">
+            {t("editor>undoReset")}
+          </Button>
+        )
+      )}
+      <ApplyButton
+        isSecondary={isOfEarlierStep}
+        onClick={onApply}
+        title={isObject ? t("editor>object>applyHint") : undefined}
+      />
+    </>
   )
 }
 

@@ -1,6 +1,7 @@
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import type { Checked, CheckedProblem } from "../../../worker/protocol/protocol.ts"
 import type { FieldLocator, TextRange } from "./field-locator.ts"
+import type { QuickFix } from "../../../worker/protocol/coach.ts"
 
 /** A message attached to a range of the text. */
 export interface Mark extends TextRange {
@@ -10,6 +11,9 @@ export interface Mark extends TextRange {
   readonly note?: string
   /** The coach's advice, in which `backticks` mark code. */
   readonly hint?: string
+  readonly fix?: QuickFix | undefined
+  /** Set if the text cannot be parsed. */
+  readonly isSyntax?: boolean
   /** Set if only the API server found the error. Such a mark lasts until the text changes. */
   readonly isFromServer?: boolean
 }
@@ -51,7 +55,7 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator
           endColumn: syntax.column + 1,
           severity: "error" as const,
           message: syntax.message,
-          ...(syntax.hint && { hint: syntax.hint }),
+          isSyntax: true,
         },
       ]
     : []
@@ -59,6 +63,36 @@ export function marksOf(checked: Checked, outcomes: Outcomes, find: FieldLocator
   return [...unreadable, ...validated, ...refused]
     .filter(({ line, message }) => seen.size < seen.add(`${line} ${message}`).size)
     .sort((a, b) => a.line - b.line || order.indexOf(a.severity) - order.indexOf(b.severity) || a.column - b.column)
+}
+
+/**
+ * Puts each correction on the mark of its line. A misplaced field often causes an error elsewhere, whose mark then moves
+ * to the field. The other hints go, because they may be about such errors.
+ */
+export function withCorrections(marks: readonly Mark[], { corrections = [] }: Checked, text: string): readonly Mark[] {
+  const [first] = corrections
+  if (!first) return marks
+  const problems = marks.filter(({ severity }) => severity !== "info")
+  const markAt = (line: number): Mark | undefined => problems.find((mark) => mark.line === line)
+  const leading =
+    problems.find(({ isSyntax }) => isSyntax) ?? markAt(first.line) ?? leadingError(problems) ?? problems[0]
+  const lines = text.split("\n")
+  const corrected = (mark: Mark): Mark => {
+    const { hint: _, ...bare } = mark
+    const correction = mark === leading ? first : corrections.slice(1).find(({ line }) => markAt(line) === mark)
+    if (!correction) return bare
+    const { line, fix } = correction
+    const source = lines[line - 1] ?? ""
+    const range = { line, column: source.search(/\S|$/) + 1, endColumn: source.trimEnd().length + 1 }
+    return { ...bare, ...range, hint: correction.text, fix }
+  }
+  return marks.map(corrected).toSorted((a, b) => Number(!a.hint) - Number(!b.hint))
+}
+
+/** The error to correct first. One that has advice is often the cause of the others. */
+export function leadingError(marks: readonly Mark[]): Mark | undefined {
+  const errors = marks.filter(({ severity, fix }) => severity === "error" || fix)
+  return errors.find(({ hint }) => hint) ?? errors[0]
 }
 
 /**

@@ -8,11 +8,12 @@ import {
   type ReactNode,
 } from "react"
 import { useText } from "../../widgets/text.ts"
-import { CodeField, showLine } from "./code-field.tsx"
-import { DraftContext, useDraft, setDraftText } from "./draft.ts"
+import { CodeField, placeCursor, showLine } from "./code-field.tsx"
+import { DraftContext, useDraft, editDraft } from "./draft.ts"
 import { excerptPixels, useFieldLines } from "./field-lines.ts"
-import { indentAfter, indentPaste, indentsPastes } from "./indent-paste.ts"
+import { indentPaste, isIndentedByEditor } from "./indent-paste.ts"
 import { onReveal } from "./reveal.ts"
+import { lineBreakBetween } from "./indent-enter.ts"
 
 /** Stands in for the full editor (Monaco). It is available immediately, and is the only editor on small screens and in screen reader mode. */
 export function PlainEditor({
@@ -31,10 +32,16 @@ export function PlainEditor({
   useEffect(() => onReveal((line, column) => showLine(field.current, line, column), store), [store])
   const at = useDraft((state) => state.at)
   const lines = useFieldLines(text, at)
+  const firstLine = lines?.[0] ?? 1
+  // A browser would put the cursor at the end, far from the field that the step is about.
+  useEffect(() => {
+    const element = field.current
+    if (element && element !== document.activeElement) placeCursor(element, firstLine, 1)
+  }, [firstLine, text])
   const paste = (event: ClipboardEvent<HTMLTextAreaElement>): void => {
-    if (!indentsPastes(store.getState())) return
-    const { value, selectionStart } = event.currentTarget
-    const [, after] = aroundSelection(event.currentTarget)
+    if (!isIndentedByEditor(store.getState())) return
+    const { value, selectionStart, selectionEnd } = event.currentTarget
+    const [after = ""] = value.slice(selectionEnd).split("\n", 1)
     insertInstead(event, indentPaste(event.clipboardData.getData("text/plain"), value.slice(0, selectionStart), after))
   }
   return (
@@ -50,25 +57,16 @@ export function PlainEditor({
       lines={lines}
       maxHeight={fits && at ? excerptPixels : undefined}
       onPaste={paste}
-      onKeyDown={at && indentNewLine}
-      onChange={(next) => setDraftText(next, store)}
+      onKeyDown={(event) => isIndentedByEditor(store.getState()) && indentNewLine(event)}
+      onChange={(next) => editDraft(next, store)}
     />
   )
 }
 
-/** The rest of the line on each side of the selection. */
-const aroundSelection = ({
-  value,
-  selectionStart,
-  selectionEnd,
-}: HTMLTextAreaElement): [before: string, after: string] => [
-  value.slice(0, selectionStart).split("\n").at(-1) ?? "",
-  value.slice(selectionEnd).split("\n")[0] ?? "",
-]
-
 function indentNewLine(event: KeyboardEvent<HTMLTextAreaElement>): void {
+  const { value, selectionStart, selectionEnd } = event.currentTarget
   if (event.key === "Enter" && !event.nativeEvent.isComposing)
-    insertInstead(event, `\n${indentAfter(aroundSelection(event.currentTarget)[0])}`)
+    insertInstead(event, lineBreakBetween(value.slice(0, selectionStart), value.slice(selectionEnd)))
 }
 
 function insertInstead(event: SyntheticEvent, text: string | undefined): void {

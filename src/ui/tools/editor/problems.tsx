@@ -12,6 +12,8 @@ import { reveal } from "./reveal.ts"
 import { withShortValue } from "./shorten-value.ts"
 import { problemCount, summaryOf } from "./summary.ts"
 import { groupMarks, type MarkGroup } from "./group-marks.ts"
+import { QuickFixButton } from "./quick-fix.tsx"
+import { leadingError } from "./marks.ts"
 
 /** The most problems listed. */
 const shownMax = 50
@@ -19,13 +21,14 @@ const shownMax = 50
 interface Props {
   readonly id: string
   readonly hasSummary?: boolean
-  /** Whether a long list takes the room that it needs, instead of scrolling. */
-  readonly grows?: boolean
+  /** False if the task's message reports errors. Warnings and notes are then listed once there are none. */
+  readonly hasErrors?: boolean
 }
 
 /** The list of problems in the text. Each links to its line. */
-export function Problems({ id, hasSummary = true, grows = false }: Props): ReactNode {
-  const marks = useDraft((state) => state.marks)
+export function Problems({ id, hasSummary = true, hasErrors = true }: Props): ReactNode {
+  const all = useDraft((state) => state.marks)
+  const marks = !hasErrors && leadingError(all) ? [] : all
   const isValidated = useDraft(isManifest) && hasSummary
   if (!isValidated && marks.length === 0) return null
   return (
@@ -37,9 +40,7 @@ export function Problems({ id, hasSummary = true, grows = false }: Props): React
     >
       {isValidated && <Summary />}
       {marks.length > 0 && (
-        <ul
-          className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} ${grows ? "" : "max-h-[16vh] compact:max-h-16"}`}
-        >
+        <ul className={`overflow-y-auto ${isValidated ? "pb-1" : "py-1"} max-h-[16vh] compact:max-h-16`}>
           {groupMarks(marks)
             .slice(0, shownMax)
             .map((group) => (
@@ -62,12 +63,13 @@ function Problem({ group }: { readonly group: MarkGroup }) {
   const clicks = useRef(0)
   const [first] = group
   const message = group.length > 1 ? first.note : first.message
+  const hint = hasCoach && first.hint
   const revealNext = (): void => {
     const { line, column } = group[clicks.current++ % group.length] ?? first
     reveal(line, column, store)
   }
   return (
-    <li className="flex items-start">
+    <li className="flex flex-wrap items-start">
       <button
         type="button"
         className="relative flex min-w-0 flex-1 gap-2 px-3 py-0.5 text-left hover:bg-hover"
@@ -79,19 +81,24 @@ function Problem({ group }: { readonly group: MarkGroup }) {
         </span>
         <span className="sr-only">{t(`editor>severity>${first.severity}`)}:</span>
         <span className="min-w-0 flex-1 break-words">
-          <span className="line-clamp-3" title={message}>
-            {message && withShortValue(message)}
-          </span>
-          {hasCoach && first.hint && (
-            <span className="block text-accent" data-testid="problem-hint">
-              <TextWithCode text={first.hint} />
+          {hint && (
+            <span className="block" data-testid="problem-hint">
+              <TextWithCode text={hint} />
             </span>
           )}
+          <span className={hint ? "line-clamp-1 text-muted in-focus:line-clamp-none" : "line-clamp-3"} title={message}>
+            {message && withShortValue(message)}
+          </span>
         </span>
         <span className="shrink-0 font-mono text-tiny leading-4 text-muted">
           {group.length > 1 ? t("editor>places", { count: group.length }) : t("editor>line", { line: first.line })}
         </span>
       </button>
+      {hasCoach && first.fix && (
+        <div className="w-full pb-1 pl-8">
+          <QuickFixButton fix={first.fix} store={store} />
+        </div>
+      )}
       {gapWords.test(first.message) && (
         <ManualLink topic={topicOfField(first.message)} className="shrink-0 py-0.5 pr-3">
           {t("help>manual")}

@@ -10,9 +10,8 @@ import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 interface Props {
   readonly hasProblemList: boolean
-  readonly showsCommand?: boolean
-  /** Whether long output takes the room that it needs, instead of scrolling. */
-  readonly grows?: boolean
+  /** Whether it leaves errors to the task's message, and shows only the rest of the output. */
+  readonly isBrief?: boolean
 }
 
 const warningLines = /^Warning: .*\n?/gm
@@ -26,7 +25,7 @@ function scrollOutputToTop(errors: HTMLElement | null): void {
  * Shows the output of the last Apply. If an Apply is waiting because the simulation is paused, says so and offers a
  * Play button. Errors that only repeat the list of problems above them are shown on request.
  */
-export function Result({ hasProblemList, showsCommand = true, grows = false }: Props): ReactNode {
+export function Result({ hasProblemList, isBrief = false }: Props): ReactNode {
   const t = useText()
   const store = use(DraftContext)
   const applied = useDraft((state) => state.applied)
@@ -46,6 +45,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
   const showsAll = !isRepeat || wantsOutput
   // The list of problems does not repeat the API server's warnings.
   const warnings = stderr.match(warningLines) ?? []
+  if (isBrief) return <BriefResult exit={exit} text={stdout + warnings.join("")} />
   const errors = showsAll ? stderr.replaceAll(warningLines, "") : ""
   const maxHeight = showsAll ? "max-h-44 compact:max-h-28" : "max-h-24 compact:max-h-16"
   return (
@@ -61,7 +61,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
           </span>
         )}
         <code translate="no" className="min-w-0 flex-1 wrap-anywhere text-tiny text-muted">
-          {showsCommand && !isRepeat && line}
+          {!isRepeat && line}
         </code>
         {isRepeat && (
           <Press
@@ -77,7 +77,7 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
         tabIndex={0}
         aria-label={t("editor>result>title")}
-        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${grows ? "" : maxHeight}`}
+        className={`overflow-y-auto px-3 pb-2 text-small leading-[17px] break-words whitespace-pre-wrap ${maxHeight}`}
       >
         {errors !== "" && (
           <span ref={scrollOutputToTop} className="block text-failed">
@@ -86,6 +86,28 @@ export function Result({ hasProblemList, showsCommand = true, grows = false }: P
         )}
         {stdout}
         <span className="block text-muted">{warnings.join("")}</span>
+      </pre>
+    </output>
+  )
+}
+
+function BriefResult({ exit, text }: { readonly exit: number; readonly text: string }): ReactNode {
+  const t = useText()
+  return (
+    <output
+      hidden={text === ""}
+      className="flex gap-2 border-t border-line bg-surface px-3 py-0.5 text-small"
+      data-testid="result"
+      data-exit={exit}
+    >
+      {exit === 0 && <span className="font-medium">{t("editor>result>done")}</span>}
+      <pre
+        translate="no"
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+        tabIndex={0}
+        className="max-h-24 min-w-0 flex-1 overflow-y-auto text-small break-words whitespace-pre-wrap"
+      >
+        {text}
       </pre>
     </output>
   )

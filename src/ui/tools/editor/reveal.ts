@@ -1,7 +1,8 @@
 import { draft, type DraftStore } from "./draft.ts"
 import { findLines } from "./field-lines.ts"
 
-type Reveal = (line: number, column: number) => void
+/** Without a column, the cursor and the focus stay where they are. */
+type Reveal = (line: number, column: number | undefined) => void
 
 const listeners = new Map<Reveal, DraftStore>()
 
@@ -12,16 +13,18 @@ export function onReveal(listener: Reveal, store: DraftStore): () => void {
 }
 
 /** Moves the cursor to a position in the text and scrolls it into view. */
-export function reveal(line: number, column: number, store = draft): void {
+export function reveal(line: number, column: number | undefined, store = draft): void {
   for (const [listener, shown] of listeners) if (shown === store) listener(line, column)
 }
+
+export const scrollToLine = (line: number, store: DraftStore): void => reveal(line, undefined, store)
 
 /**
  * Focuses the editor once it has rendered, with the cursor at the start or at the draft's field. Does nothing on
  * touch screens, where a keyboard would cover the text.
  */
-export function focusEditor(): void {
+export function focusEditor(store = draft): void {
   if (!matchMedia("(pointer: fine)").matches) return
-  const { text, at } = draft.getState()
-  void findLines(text, at).then((lines) => requestAnimationFrame(() => reveal(lines?.[0] ?? 1, 1)))
+  const { text, at } = store.getState()
+  void findLines(text, at).then((lines) => requestAnimationFrame(() => reveal(lines?.[0] ?? 1, 1, store)))
 }

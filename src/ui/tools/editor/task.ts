@@ -1,5 +1,5 @@
 import type { EditorChoice } from "../../../worker/protocol/protocol.ts"
-import { closePane, setEditorEnlarged, settings, showTab } from "../../view-state/settings.ts"
+import { closeTab, setEditorEnlarged, settings, showTab } from "../../view-state/settings.ts"
 import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { draft, type Draft, type Task, hideTask, setFileTabs, showBuffer, showTask, updateTask } from "./draft.ts"
 import { focusEditor } from "./reveal.ts"
@@ -33,7 +33,7 @@ export function editText(
     if (edited !== null && !editor.file) rememberEdit(text, edited, world.getState().branch)
     hideTask()
     setEditorEnlarged(false)
-    if (!wasOpen) closePane("editor")
+    if (!wasOpen) closeTab("editor")
     end(edited)
   }
   const interrupt = (): void => {

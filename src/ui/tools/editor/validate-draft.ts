@@ -1,6 +1,6 @@
 import { check } from "../../cluster/engine/connection.ts"
 import { world, type World } from "../../cluster/engine/world.ts"
-import { marksOf, type Outcomes } from "./marks.ts"
+import { marksOf, withCorrections, type Outcomes } from "./marks.ts"
 import { draft, setValidation, type Draft, type DraftStore } from "./draft.ts"
 import { scenarioLine, roleOf, isJavaScript } from "./draft-kind.ts"
 
@@ -33,8 +33,14 @@ export async function validate(store: DraftStore): Promise<void> {
   const { createFieldLocator } = await import("./field-locator.ts")
   const state = store.getState()
   if (state.text !== text) return
-  if (role === "data") setValidation(store, marksOf({ ...checked, documents: [] }, new Map(), createFieldLocator(text)))
-  else setValidation(store, marksOf(checked, outcomes(state), createFieldLocator(text)), checked)
+  const marks = marksOf(
+    role === "data" ? { ...checked, documents: [] } : checked,
+    outcomes(state),
+    createFieldLocator(text),
+  )
+  const corrected = withCorrections(marks, checked, text)
+  if (role === "data") setValidation(store, corrected.map((mark) => ({ ...mark, fix: undefined })))
+  else setValidation(store, corrected, checked)
 }
 
 const definitionsIn = ({ ofPlural }: World): object | undefined => ofPlural.get("customresourcedefinitions")

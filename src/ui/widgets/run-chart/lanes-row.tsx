@@ -97,6 +97,8 @@ function Lane({ lane, ...props }: Omit<RowProps<LanesRow>, "first"> & { readonly
   const size = Math.max(0.7, Math.min(1, height / 16))
   // Failed probes make room for the restart that they cause.
   const isCrowded = row?.lanes.some((each) => each.marks?.some(({ type }) => type === "startup" || type === "liveness"))
+  const probes = marks.filter(({ type }) => isProbe(type)).map(({ at }) => scale.x(at))
+  const probeSize = height >= 24 && probes.every((x, i) => x - (probes[i - 1] ?? -Infinity) > 14) ? size : 0.55
   const levelOf = (type: MarkType): number => (!isCrowded ? 0.5 : isProbe(type) ? 0.75 : 0.3)
   return (
     <>
@@ -154,7 +156,7 @@ function Lane({ lane, ...props }: Omit<RowProps<LanesRow>, "first"> & { readonly
           <g
             key={i}
             data-mark={type}
-            transform={`translate(${isCrowded ? scale.x(at) : positions[i]} ${height * levelOf(type)}) scale(${isCrowded && isProbe(type) ? 0.55 : size})`}
+            transform={`translate(${isCrowded ? scale.x(at) : positions[i]} ${height * levelOf(type)}) scale(${isCrowded && isProbe(type) ? probeSize : size})`}
           >
             <MarkGlyph type={type} />
           </g>

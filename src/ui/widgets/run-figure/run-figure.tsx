@@ -10,6 +10,7 @@ import { useText } from "../text.ts"
 import { useSize } from "../use-size.ts"
 import { drawRuns } from "./draw-runs.ts"
 import { extentOf, findingOfPair, findingOfRun, type Run } from "./run-finding.ts"
+import { eventfulPeriod } from "./eventful-period.ts"
 
 interface Props {
   readonly run: Run
@@ -17,6 +18,8 @@ interface Props {
   readonly first?: Run | undefined
   /** By default, all of both runs. */
   readonly axis?: Interval
+  /** Whether a long quiet time is left out of the default axis. The sentence is still about the whole run. */
+  readonly skipsQuietTime?: boolean
   readonly sinceFork?: Interval
   readonly clock?: RunClock
   /** Whether the chart takes the height that its parent, a flex column, has left. */
@@ -34,7 +37,8 @@ export function RunFigure(props: Props): ReactNode {
   const [isText, setIsText] = useState(false)
   const [height, ref] = useSize("clientHeight")
   const { from, until } = extentOf(run)
-  const exactAxis = props.axis ?? { from, until: Math.max(from + 1, until, extentOf(first ?? run).until) }
+  const eventful = props.skipsQuietTime ? eventfulPeriod(first ? [run, first] : [run]) : undefined
+  const exactAxis = props.axis ?? eventful ?? { from, until: Math.max(from + 1, until, extentOf(first ?? run).until) }
   // A drawing's times are rounded. With other ends than theirs, a row would seem to start late or stop early.
   const rounded = (interval: Interval): Interval => new TimeFrame(0, exactAxis).interval(interval)
   const axis = rounded(exactAxis)

@@ -43,8 +43,10 @@ export function findingOfRun(run: Run): Finding {
   const { history } = run
   const requests = failedRequestsText(history)
   const pods = t("runFigure>pods>single", { trend: trendText(run, extentOf(run)) })
+  const restartCount = history.lanes.flatMap(({ marks }) => marks).filter(({ type }) => type === "restart").length
+  const change = restartCount > 0 ? t("runFigure>restarts", { count: restartCount }) : pods
   const [sentence, note] =
-    failedRequestCount(history) > 0 ? [`${requests} (${requestErrorsText(history)})`, pods] : [pods, requests]
+    failedRequestCount(history) > 0 ? [`${requests} (${requestErrorsText(history)})`, pods] : [change, requests]
   return { sentence, notes: [note, retriesText(history)].filter(Boolean) }
 }
 

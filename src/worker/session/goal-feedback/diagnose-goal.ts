@@ -3,7 +3,7 @@ import { causesBehind } from "../../../teaching/why/not/leads.ts"
 import { apiSnapshot, clusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
 import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import type { Finding } from "../../../world/scenarios/findings/contract.ts"
-import { findingOf } from "../../../world/scenarios/findings/goal-finding.ts"
+import { findingOf, isAdviceGeneral } from "../../../world/scenarios/findings/goal-finding.ts"
 import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { viewHosts } from "../../observers/host-view.ts"
 import type { Knowledge } from "../../protocol/knowledge.ts"
@@ -19,5 +19,7 @@ export function diagnoseGoal(kernel: Kernel, goal: string, knowledge: Knowledge 
   const { text = "", leads = [] } = findingIn(kernel, goal) ?? {}
   if (leads.length === 0 || knowledge === "Commands") return { text, causes: [] }
   const snapshot = knowledge === "API" ? apiSnapshot(kernel) : clusterSnapshot(kernel, viewHosts(kernel))
-  return { text, causes: causesBehind(leads, snapshot) }
+  const runState = runnerStateIn(kernel)?.runState
+  const isGeneral = runState !== undefined && isAdviceGeneral(runState, readerOfKernel(kernel), goal)
+  return { text, causes: causesBehind(leads, snapshot), ...(isGeneral && { isAdviceGeneral: true }) }
 }

@@ -10,7 +10,7 @@ import { changedObjects } from "../../../teaching/why/review/work.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion } from "../../protocol/scenario.ts"
-import { failedChange, unusedFiles } from "./review-commands.ts"
+import { failedChange, unusedFiles, uselessRollback } from "./review-commands.ts"
 import { scopeOf, taskOf, wordsOfCheck } from "./task-checks.ts"
 import { taskStart } from "./task-start.ts"
 
@@ -44,6 +44,7 @@ export function withReview<Diagnosis extends GoalDiagnosis>(
   const isUpgrading = commands.some(({ body }) => JSON.stringify(body).includes("kubeadm upgrade"))
   const remarks = onePerKind([
     ...failedChange(kernel, commands, question.given ?? []),
+    ...uselessRollback(commands, ctx),
     // A check that names a file reads the file itself.
     ...unusedFiles(kernel, commands, ctx).filter(({ about }) => !feedback.includes(textAt(about, "path"))),
     ...hosts

@@ -9,7 +9,10 @@ import type { ClusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
 import { isApplied } from "../../../teaching/why/review/applied.ts"
 import { errorOf } from "../../../world/cluster/outcomes.ts"
 import { changes, isChange, isGiven } from "../../../teaching/coach/attempts.ts"
-import { commandsIn } from "../../../teaching/coach/command-line.ts"
+import { callsIn, commandsIn } from "../../../teaching/coach/command-line.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
+import { rollbackToBrokenRevision } from "../../../teaching/why/review/rollback.ts"
+import type { ReviewContext } from "../../../teaching/why/review/work.ts"
 
 const errorMax = 260
 const noise = /^(Warning:|error: timed out waiting|command terminated).*|^@@ [^]*/gm
@@ -30,10 +33,22 @@ export function failedChange(kernel: Kernel, inputs: readonly Input[], given: re
   const printed = (isFinal ? (errorOf(kernel, last.body.run) ?? "") : "").replaceAll(noise, "")
   const error = printed
     .slice(Math.max(0, printed.search(/^error/im)))
+    // kubectl quotes the whole patch or object before the reason.
+    .replace(/^[^]*\\"[^]*[}\]]": /, "")
     .replaceAll(/^error: |\s+/gim, " ")
     .trim()
   if (error === "") return []
   return [reason("review/failed", { error: error.length > errorMax ? `${error.slice(0, errorMax)}…` : error }, "")]
+}
+
+/** A rollback that only removes fields leaves no trace in `managedFields`, so it is found by its command. */
+export function uselessRollback(inputs: readonly Input[], ctx: ReviewContext): readonly Reason[] {
+  const last = inputs.findLast(isChange)
+  const undos = callsIn(last ? lineOf(last) : "").filter(({ verb }) => verb === "rollout undo")
+  const names = new Set(undos.flatMap(({ args }) => args.flatMap((arg) => arg.split("/"))))
+  return (ctx.list("deployments") as readonly ApiObject[])
+    .filter(({ metadata }) => names.has(metadata.name))
+    .flatMap((deployment) => rollbackToBrokenRevision(deployment, ctx))
 }
 
 /** The manifests and Dockerfiles on the laptop that were written after the last command that could have used them. */

@@ -9,6 +9,7 @@ import type { Goal } from "../script/goal.ts"
 import { readScenario } from "../script/scenario.ts"
 import type { Finding } from "./contract.ts"
 import { findingFrom, statementsOn } from "./explain.ts"
+import { valueIn } from "../conditions/vocabulary.ts"
 
 type Run = Pick<RunContext, "runState" | "reader">
 
@@ -33,7 +34,26 @@ export function withFinding(run: Run, goal: Goal, state: GoalState): GoalState {
 export function findingOf(runState: RunState, reader: ClusterReader, name: string): Finding | undefined {
   const state = runState.goals.get(name)
   if (state?.state !== "open") return state?.finding
-  const read = readScenario(runState.script)
-  const goal = "play" in read ? read.play.goals.find((each) => each.name === name) : undefined
+  const goal = goalIn(runState, name)
   return goal && currentFinding({ runState, reader }, goal)
+}
+
+function goalIn({ script }: RunState, name: string): Goal | undefined {
+  const read = readScenario(script)
+  return "play" in read ? read.play.goals.find((each) => each.name === name) : undefined
+}
+
+/** A condition that always holds, or that asks whether something is not ready. */
+const generalCondition = /^true$|!(?:[\w.(]+|\w+\([^)]*\)\.(exists|all)\(.*)\.(ready|rolledOut)\b|\.ready *(<|== 0)/
+
+/** Whether the author's advice on a goal answers a symptom that many mistakes have, as opposed to one mistake. */
+export function isAdviceGeneral(runState: RunState, reader: ClusterReader, name: string): boolean {
+  const goal = goalIn(runState, name)
+  const context = passiveContext({ runState, reader })
+  const holds = (condition: Goal["expect"]): boolean => {
+    const result = condition.run(context, valueIn(context))
+    return "value" in result && result.value === true
+  }
+  const advice = goal && !holds(goal.expect) ? goal.unless.find(({ when }) => holds(when)) : undefined
+  return advice !== undefined && generalCondition.test(advice.when.source)
 }

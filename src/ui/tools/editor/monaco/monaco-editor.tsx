@@ -4,12 +4,12 @@ import EditorWorker from "monaco-editor/editor/editor.worker.js?worker"
 import { use, useEffect, useLayoutEffect, useRef, type ClipboardEvent } from "react"
 import { settings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
-import { DraftContext, useDraft, setDraftText, type Draft } from "../draft.ts"
+import { draft, DraftContext, useDraft, editDraft, type Draft } from "../draft.ts"
 import { isJavaScript, isManifest } from "../draft-kind.ts"
-import { excerptPixels, tintClass, useFieldLines } from "../field-lines.ts"
-import { indentPaste, indentsPastes } from "../indent-paste.ts"
+import { errorTintClass, excerptPixels, tintClass, useFieldLines } from "../field-lines.ts"
+import { isIndentedByEditor } from "../indent-paste.ts"
 import { isDockerfile } from "../files/paths.ts"
-import type { Mark } from "../marks.ts"
+import { leadingError, type Mark } from "../marks.ts"
 import { onReveal } from "../reveal.ts"
 // oxlint-disable-next-line import/no-unassigned-import -- Monaco's features register themselves
 import "./features.ts"
@@ -18,6 +18,7 @@ import { startTheme } from "./theme.ts"
 import { startOperatorSdk } from "./operator-sdk.ts"
 import { fingerprint } from "../../../../core/base/hash.ts"
 import { openActivity } from "../../../navigation/open-activity.ts"
+import { indentOnEnter, pasteIndented } from "./indentation.ts"
 
 let started = false
 let inlineCount = 0
@@ -65,16 +66,17 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
   useLayoutEffect(() => {
     if (!box.current) return undefined
     start()
-    const ownModel = fits
-      ? createModel(
-          store.getState(),
-          monaco.Uri.file(`/inline/${++inlineCount}${store.getState().path ?? "/manifest.yaml"}`),
-        )
-      : undefined
+    const ownModel =
+      store !== draft
+        ? createModel(
+            store.getState(),
+            monaco.Uri.file(`/inline/${++inlineCount}${store.getState().path ?? "/manifest.yaml"}`),
+          )
+        : undefined
     const instance = open(box.current, label, placeholder)
     const sync = (state: Draft): void => syncText(instance, ownModel ?? modelOf(state), state)
     sync(store.getState())
-    instance.onDidChangeModelContent(() => setDraftText(instance.getValue(), store))
+    instance.onDidChangeModelContent(() => editDraft(instance.getValue(), store))
     if (fits) growWithText(instance, box.current, store.getState().at !== undefined)
     editor.current = instance
     if (firstCursor.current !== undefined) {
@@ -85,7 +87,7 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
     const stops = [
       onReveal((lineNumber, column) => show(instance, lineNumber, column), store),
       store.subscribe(sync),
-      ...(extension ? [extension(instance)] : []),
+      extension ? extension(instance) : indentOnEnter(instance, store),
     ]
     return () => {
       for (const stop of stops) stop()
@@ -99,14 +101,14 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
     if (model) monaco.editor.setModelMarkers(model, "orrery", marks.map(marker))
   }, [marks])
 
+  const lineAtFault = leadingError(marks)?.line
   useEffect(() => {
-    if (!lines) return undefined
-    const range = new monaco.Range(lines[0], 1, lines[1], 1)
-    const tint = editor.current?.createDecorationsCollection([
-      { range, options: { isWholeLine: true, className: tintClass } },
+    const tints = editor.current?.createDecorationsCollection([
+      ...(lines ? [tint(tintClass, ...lines)] : []),
+      ...(lineAtFault === undefined ? [] : [tint(errorTintClass, lineAtFault)]),
     ])
-    return () => tint?.clear()
-  }, [lines])
+    return () => tints?.clear()
+  }, [lines, lineAtFault])
 
   useEffect(() => {
     const instance = editor.current
@@ -118,7 +120,7 @@ export function MonacoEditor({ cursor, extension, fits = false }: Props) {
 
   // Vim has its own rules for pasting.
   const paste = (event: ClipboardEvent): void => {
-    if (editor.current?.hasTextFocus() && !extension && indentsPastes(store.getState()))
+    if (editor.current?.hasTextFocus() && !extension && isIndentedByEditor(store.getState()))
       pasteIndented(editor.current, event)
   }
 
@@ -167,6 +169,9 @@ function open(element: HTMLElement, ariaLabel: string, placeholder: string): mon
     // A browser cannot tell Monaco that a screen reader runs, and without this its field has no text.
     accessibilitySupport: settings.getState().screenReader ? "on" : "auto",
     placeholder,
+    // Enter at the end of a finished line starts a new one, whatever is suggested there.
+    acceptSuggestionOnEnter: "smart",
+    suggest: { selectionMode: "whenQuickSuggestion" },
     automaticLayout: true,
     detectIndentation: false,
     fixedOverflowWidgets: true,
@@ -234,25 +239,17 @@ function openAt(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number)
   else if (editor.hasTextFocus()) editor.revealLineInCenterIfOutsideViewport(cursorLine)
 }
 
-function pasteIndented(editor: monaco.editor.IStandaloneCodeEditor, event: ClipboardEvent): void {
-  const [model, selection] = [editor.getModel(), editor.getSelection()]
-  if (!model || !selection) return
-  const text = indentPaste(
-    event.clipboardData.getData("text/plain"),
-    model.getValue().slice(0, model.getOffsetAt(selection.getStartPosition())),
-    model.getLineContent(selection.endLineNumber).slice(selection.endColumn - 1),
-  )
-  if (text === undefined) return
-  event.preventDefault()
-  event.stopPropagation()
-  editor.trigger("keyboard", "paste", { text })
-}
-
-function show(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number, column: number): void {
-  editor.setPosition({ lineNumber, column })
+function show(editor: monaco.editor.IStandaloneCodeEditor, lineNumber: number, column: number | undefined): void {
   editor.revealLineInCenterIfOutsideViewport(lineNumber)
+  if (column === undefined) return
+  editor.setPosition({ lineNumber, column })
   editor.focus()
 }
+
+const tint = (className: string, first: number, last = first): monaco.editor.IModelDeltaDecoration => ({
+  range: new monaco.Range(first, 1, last, 1),
+  options: { isWholeLine: true, className },
+})
 
 const severities = {
   error: monaco.MarkerSeverity.Error,
@@ -266,5 +263,5 @@ const marker = ({ line, column, endColumn, severity, message, hint }: Mark): mon
   endLineNumber: line,
   endColumn,
   severity: severities[severity],
-  message: hint && settings.getState().coach ? `${message}\n${hint}` : message,
+  message: hint && settings.getState().coach ? `${hint}\n${message}` : message,
 })

@@ -1,17 +1,17 @@
-import { useEffect, type ReactNode } from "react"
+import { use, useEffect, type ReactNode } from "react"
 import type { ObjectEdit } from "../../../../worker/protocol/object-edit.ts"
 import { askObjectEdit } from "../../../cluster/engine/connection.ts"
 import type { CommandResult } from "../../../cluster/engine/pending-requests.ts"
 import { useText } from "../../../widgets/text.ts"
 import { applyDraft, applyText, runForEditor } from "../apply-draft.ts"
 import { setDraftInCluster } from "../draft.ts"
-import { excerptPixels } from "../field-lines.ts"
 import { InlineFrame, useOwnDraft } from "../inline-frame.tsx"
 import { useKeptText } from "../kept-text.ts"
 import { openEditsAt } from "./kubectl-edits.ts"
 import { useLiveManifest } from "./use-live-manifest.ts"
 import { readVersions, withVersion } from "./versions.ts"
 import { objectTextKey } from "./text-key.ts"
+import { EditsOnStage, OnStage } from "../on-stage.tsx"
 
 interface Props {
   /** Tells this editor from the activity's others for the same object. */
@@ -24,8 +24,6 @@ interface Props {
   /** Called when the learner enters or changes the text. */
   readonly onEditing: () => void
 }
-
-const buttonRowPixels = 39
 
 /** Edits an object of the cluster. It follows the object until the learner types, and keeps their text until Reset. */
 export function ObjectEditor({ id, target, at, changes, onEditing }: Props): ReactNode {
@@ -56,36 +54,32 @@ export function ObjectEditor({ id, target, at, changes, onEditing }: Props): Rea
       return result
     })
 
-  if (!live && text === undefined)
-    return (
-      <div
-        aria-busy
-        className="rounded-lg border border-line bg-canvas"
-        style={{ height: excerptPixels + buttonRowPixels }}
-      />
+  const absence = live && live.text === undefined && (
+    <output className="text-body text-muted" data-testid="object-missing">
+      {t(text === undefined ? "editor>object>missing" : "editor>object>deleted", { target })}
+    </output>
+  )
+  if (text === undefined)
+    return use(EditsOnStage) ? (
+      <OnStage name={target} store={store}>
+        <div className="grid h-full place-items-center p-6">{absence}</div>
+      </OnStage>
+    ) : (
+      absence
     )
   return (
     <>
-      {text !== undefined && (
-        <InlineFrame
-          store={store}
-          textKey={key}
-          isEdited={kept !== undefined}
-          isObject
-          onApply={apply}
-          onSave={apply}
-          onFocusText={reportEditing}
-        >
-          <code translate="no" className="min-w-0 text-small wrap-anywhere text-muted">
-            {target}
-          </code>
-        </InlineFrame>
-      )}
-      {live && live.text === undefined && (
-        <output className="text-body text-muted" data-testid="object-missing">
-          {t(text === undefined ? "editor>object>missing" : "editor>object>deleted", { target })}
-        </output>
-      )}
+      <InlineFrame
+        store={store}
+        name={target}
+        textKey={key}
+        isEdited={kept !== undefined}
+        isObject
+        onApply={apply}
+        onSave={apply}
+        onFocusText={reportEditing}
+      />
+      {absence}
     </>
   )
 }

@@ -1,0 +1,86 @@
+// Finds the fields of a manifest that stand in the wrong place, and moves them.
+import { homeOf, type Home } from "./homes.ts"
+import { columnWithin, indentOf, lineageOf, outlineOf, type Entry } from "./outline.ts"
+import type { ShapeFinder } from "./shape.ts"
+
+export interface Misplaced {
+  /** Counted from 1. */
+  readonly line: number
+  /** Says where it belongs. */
+  readonly text: string
+  /** The document, with this entry and those that were found before it in their places. */
+  readonly fixed: string
+}
+
+/** A line keeps its first number when it moves. */
+interface Line {
+  readonly number: number
+  readonly text: string
+}
+
+const foundMax = 10
+
+/** The misplaced entries of one document. Each is looked for after the previous one has been moved. */
+export function misplacedIn(document: string, findShape: ShapeFinder): readonly Misplaced[] {
+  let lines: readonly Line[] = document.split("\n").map((text, row) => ({ number: row + 1, text }))
+  const found: Misplaced[] = []
+  while (found.length < foundMax) {
+    const entries = outlineOf(textsOf(lines), findShape)
+    const [entry, home] = firstMisplaced(entries) ?? []
+    const line = entry && lines[entry.row]?.number
+    if (!entry || !home || line === undefined || found.some((each) => each.line === line)) break
+    lines = moved(lines, entry, home, columnWithin(home.parent, entries))
+    found.push({ line, text: sentenceFor(entry, home), fixed: textsOf(lines).join("\n") })
+  }
+  return found
+}
+
+const textsOf = (lines: readonly Line[]): readonly string[] => lines.map(({ text }) => text)
+
+function firstMisplaced(entries: readonly Entry[]): readonly [Entry, Home] | undefined {
+  for (const [i, entry] of entries.entries()) {
+    const home = homeOf(entry, entries[i - 1] ?? entry, entries)
+    if (home) return [entry, home]
+  }
+  return undefined
+}
+
+const lacksDash = ({ type }: Entry, { parent }: Home): boolean => type === "field" && parent.shape?.is === "list"
+
+/** The entry after which a moved one is put. */
+const siblingOf = ({ row }: Entry, { parent: { children } }: Home): Entry | undefined =>
+  children.findLast((each) => each.row < row) ?? children.findLast((each) => each.row > row)
+
+function moved(lines: readonly Line[], entry: Entry, home: Home, column: number): readonly Line[] {
+  const { parent, missingKeys = [] } = home
+  const dash = lacksDash(entry, home) ? "- " : ""
+  const start = column + 2 * missingKeys.length
+  const shift = start + dash.length - entry.column
+  const keys = missingKeys.map((key, depth) => ({ number: 0, text: `${" ".repeat(column + 2 * depth)}${key}:` }))
+  const own = lines.slice(entry.row, entry.end).map(({ number, text }, i) => {
+    const indent = i === 0 ? " ".repeat(start) + dash : " ".repeat(Math.max(0, indentOf(text) + shift))
+    return { number, text: text.trim() === "" ? text : indent + text.slice(indentOf(text)) }
+  })
+  const staysOnRow = dash !== "" || parent === entry.parent
+  const row = staysOnRow ? entry.row : (siblingOf(entry, home)?.end ?? parent.row + 1)
+  const rowAmongOthers = row <= entry.row ? row : row - own.length
+  return lines.toSpliced(entry.row, own.length).toSpliced(rowAmongOthers, 0, ...keys, ...own)
+}
+
+const nameOf = ({ type, key, parent }: Entry): string =>
+  type === "item" ? `the item of \`${parent?.key}\`` : `\`${key}\``
+
+function sentenceFor(entry: Entry, home: Home): string {
+  const { parent, missingKeys = [] } = home
+  const [key, sibling] = [nameOf(entry), siblingOf(entry, home)]
+  if (entry.type === "item") return `This item belongs in ${nameOf(parent)}. Line its dash up with that list's dashes.`
+  if (lacksDash(entry, home)) return `${key} starts an item of the list ${nameOf(parent)}, so it needs a dash.`
+  const isInside = lineageOf(entry).includes(parent)
+  if (missingKeys.length === 0 && sibling && entry.parent) {
+    if (parent === entry.parent) return `${key} must line up with ${nameOf(parent.children[0] ?? sibling)}.`
+    if (isInside) return `${key} belongs beside ${nameOf(sibling)}, not inside it.`
+    if (parent.type === "item") return `${key} belongs in ${nameOf(parent)}, lined up with ${nameOf(sibling)}.`
+  }
+  const below = lineageOf(parent).filter((each) => each.type === "field" && !lineageOf(entry).includes(each))
+  return `${key} belongs under \`${[...below.map((each) => each.key).toReversed(), ...missingKeys].join(".")}\`.`
+}

@@ -1,0 +1,40 @@
+import type { Text } from "../../../messages/format.ts"
+import type { Draft, DraftWork } from "../../tools/editor/draft.ts"
+import { leadingError, type Mark } from "../../tools/editor/marks.ts"
+import type { Message } from "../../tools/why/choose-message.ts"
+import { plainError } from "../../tools/why/plain-error.ts"
+
+export interface DraftMessage extends Message {
+  readonly mark?: Mark | undefined
+}
+
+type State = Pick<Draft, "text" | "marks" | "applied" | "applying" | "path" | "task">
+
+/** What there is to say about the text on which the learner has worked last, as it is now. */
+export function draftMessage(t: Text, state: State, work: DraftWork | undefined): DraftMessage | undefined {
+  const { text, marks, applied, applying, path, task } = state
+  if (work === undefined || applying || task) return undefined
+  const isApplied = applied?.text === text
+  const wasRefused = Boolean(applied?.finished.exit)
+  const mark = leadingError(marks)
+  if (isApplied && !wasRefused && !mark?.fix) return undefined
+  const errors = marks.filter(({ severity }) => severity === "error").map(({ message }) => message)
+  const output = (isApplied && applied.finished.stderr) || errors.join("\n")
+  // Most errors are only a line that is not finished, so they wait until the learner asks.
+  const isAsked = wasRefused || work === "checked"
+  if (mark && !mark.isFromServer && (isAsked || mark.fix?.type === "move"))
+    return { source: "yaml", text: sentenceAt(t, mark), output, mark }
+  if (isApplied) {
+    const reason = plainError(t, mark?.message ?? output.replaceAll(/^Warning: .*/gm, ""))
+    return { source: "refusal", text: reason ?? t("why>error>manifest"), output, mark }
+  }
+  // A task may ask for a file that is only saved.
+  const isWaiting = text.trim() !== "" && (path === undefined ? isAsked : wasRefused)
+  return isWaiting ? { source: "unapplied", text: t("lesson>check>unapplied") } : undefined
+}
+
+function sentenceAt(t: Text, { line, hint, message, isSyntax }: Mark): string {
+  if (hint?.startsWith(`Line ${line} `)) return hint
+  const problem = hint ?? (isSyntax ? t("why>error>syntax") : (plainError(t, message) ?? t("why>error>line")))
+  return t("lesson>check>atLine", { line, problem })
+}

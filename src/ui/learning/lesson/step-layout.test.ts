@@ -1,0 +1,49 @@
+import { expect, test } from "vitest"
+import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { partsOf, type Part } from "./parts.ts"
+import { stepLayout } from "./step-layout.ts"
+
+const command = { type: "code", language: "console", text: ["ls"] }
+const manifest = { type: "code", language: "yaml", text: ["apiVersion: v1"] }
+const task = (blocks: object[] = [], hint: object[] = []) => ({ type: "check", blocks, hints: [hint] })
+const question = { type: "predict", blocks: [] }
+const example = { type: "words", blocks: [manifest] }
+
+/** That of the last part that has a task. */
+function layoutOf(steps: readonly object[], place = {}) {
+  const lesson = { steps } as Lesson
+  const parts = partsOf(lesson)
+  return stepLayout(lesson, {
+    part: parts.at(-2) as Part,
+    previous: parts.at(-3),
+    isFinished: false,
+    editsInText: false,
+    ...place,
+  })
+}
+
+test.each([
+  ["a question", [task(), question], "diagram", false],
+  ["a question after a command", [task([command]), question], "diagram", true],
+  ["a question about a manifest", [example, question], "diagram", false],
+  ["a task without code", [task()], "terminal", true],
+  ["a manifest", [task([manifest], [command])], "task-editor", false],
+  ["a manifest and a command", [task([manifest, command])], "task-editor", true],
+  ["an object that must be investigated", [{ ...task([], [command, manifest]), edit: {} }], "task-editor", true],
+  ["a task whose solution is a manifest", [task([], [manifest])], "editor", true],
+])("the layout of %s", (_, steps, surface, hasTerminal) => {
+  expect(layoutOf(steps)).toMatchObject({ surface, hasTerminal })
+})
+
+test("an example stays in the text if the task has its own manifest", () => {
+  expect(layoutOf([example, task([manifest])]).edited).toEqual([1])
+  expect(layoutOf([example, task()]).edited).toEqual([0])
+})
+
+test("an outcome gives the editor's room to the diagram", () => {
+  expect(layoutOf([task([manifest])], { isFinished: true })).toMatchObject({ editor: undefined, surface: "diagram" })
+})
+
+test("for a screen reader, the editor stays in the text", () => {
+  expect(layoutOf([task([manifest])], { editsInText: true })).toMatchObject({ editor: undefined, edited: [] })
+})

@@ -1,0 +1,48 @@
+import { expect, test } from "vitest"
+import { openCatalogue } from "../../../messages/catalogue.ts"
+import { translateMessage as t } from "../../../messages/format.ts"
+import { reason } from "../../../teaching/why/not/diagnosis.ts"
+import type { GoalReport } from "../../../worker/protocol/scenario.ts"
+import { chooseMessage, goalMessages, type Message } from "./choose-message.ts"
+import { plainError } from "./plain-error.ts"
+
+openCatalogue()
+
+const unused = reason("review/unused", { kind: "Secret", name: "a" }, "")
+const unapplied = reason("review/not-applied", { path: "a.yaml" }, "")
+const json = String.raw`{\"f:image\":{},\"f:name\":{}}`
+
+const choose = (why: string, report: Partial<GoalReport>, ...others: Message[]) =>
+  chooseMessage([...goalMessages(t, why, { stage: "settled", text: "Found.", causes: [], ...report }), ...others])
+
+test.each([
+  ["finding", "if there is nothing else", choose("", {})],
+  ["diagnosis", "before the finding", choose("", { causes: [unused] })],
+  ["advice", "on one mistake, before the diagnosis", choose("Do.", { causes: [unused] })],
+  ["diagnosis", "before advice on a symptom", choose("Do.", { causes: [unused], isAdviceGeneral: true })],
+  ["review", "before the advice", choose("Do.", { causes: [unapplied] })],
+  ["waiting", "while a change takes effect", choose("Do.", { stage: "settling" })],
+  ["coach", "without waiting", choose("Do.", { stage: "checking" }, { source: "coach", text: "Typo." })],
+])("shows the source %s %s", (source, _, choice) => expect(choice?.shown.source).toBe(source))
+
+test("the other messages are details, unless they are about an older text", () => {
+  expect(choose("Do.", {})?.others.map(({ text }) => text)).toEqual(["Found."])
+  expect(choose("Do.", {}, { source: "unapplied", text: "Apply." })?.others).toEqual([])
+  expect(choose("", { text: "" })).toBeUndefined()
+})
+
+test("raw output is never the message", () => {
+  const causes = [reason("review/failed", { error: json }, "")]
+  expect(choose("Do.", { causes })?.shown).toMatchObject({ text: "Your last command failed.", output: json })
+})
+
+test.each([
+  ["spec.containers[1].image: Required value", "`image` is missing."],
+  ['spec.containers[0].volumeMounts[0].name: Not found: "log"', '`name` refers to "log", which is not defined.'],
+  ["spec.ports[0].port: Invalid value: 0: must be between 1 and 65535", "`port` is not valid: must be between 1"],
+  [
+    'The Deployment "a" is invalid: spec.selector: Invalid value: {"a":"b"}: field is immutable',
+    "`selector` is not allowed",
+  ],
+  ['Error from server (NotFound): pods "a" not found', 'That was refused: pods "a" not found.'],
+])("picks the point out of %j", (error, sentence) => expect(plainError(t, error)).toContain(sentence))

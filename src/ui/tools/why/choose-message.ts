@@ -1,0 +1,76 @@
+// Several sources can have something to say about one mistake. The learner sees the most specific, and the rest on request.
+import { textAt } from "../../../core/base/json-path.ts"
+import { causesText } from "../../../messages/explanation-text.ts"
+import type { Text } from "../../../messages/format.ts"
+import type { Reason } from "../../../teaching/why/contract.ts"
+import type { GoalReport } from "../../../worker/protocol/scenario.ts"
+import { plainError } from "./plain-error.ts"
+
+/** The most specific comes first. */
+const sources = [
+  // The text in the editor. Until it has been applied, the cluster says nothing about it.
+  "yaml",
+  "unapplied",
+  // The last command.
+  "coach",
+  "refusal",
+  "waiting",
+  "failure",
+  // The mistake in the cluster.
+  "difference",
+  "review",
+  "advice",
+  "diagnosis",
+  // Only its symptom.
+  "general-advice",
+  "finding",
+  "fallback",
+] as const
+
+export interface Message {
+  readonly source: (typeof sources)[number]
+  /** `Backticks` mark code. */
+  readonly text: string
+  /** A program's own words, which are never the message itself. */
+  readonly output?: string | undefined
+}
+
+export interface Choice {
+  readonly shown: Message
+  readonly others: readonly Message[]
+}
+
+/** Undefined if no source has anything to say. */
+export function chooseMessage(candidates: readonly Message[]): Choice | undefined {
+  const [shown, ...others] = candidates
+    .filter(({ text }) => text !== "")
+    .toSorted((a, b) => sources.indexOf(a.source) - sources.indexOf(b.source))
+  if (!shown) return undefined
+  const isOfText = shown.source === "yaml" || shown.source === "unapplied"
+  const adds = ({ source, text }: Message): boolean => text !== shown.text && !["fallback", "waiting"].includes(source)
+  return { shown, others: isOfText ? [] : others.filter(adds) }
+}
+
+/** What the author, the check and "Why?" say about a goal. `why` is the author's advice. */
+export function goalMessages(t: Text, why: string, report: GoalReport | undefined): readonly Message[] {
+  if (!report) return [{ source: "advice", text: why }]
+  const { stage, text, causes, differences = [], isAdviceGeneral } = report
+  // Until an attempt has settled, the author's advice may describe the time before it.
+  if (stage === "checking" || stage === "settling") return [{ source: "waiting", text: text || t(`why>goal>${stage}`) }]
+  return [
+    { source: isAdviceGeneral ? "general-advice" : "advice", text: report.why ?? why },
+    { source: "finding", text },
+    { source: "difference", text: causesText(differences) },
+    ...causes.map((cause) => messageOf(t, cause)),
+  ]
+}
+
+function messageOf(t: Text, cause: Reason): Message {
+  if (cause.say === "review/failed") {
+    const output = textAt(cause.about, "error")
+    return { source: "failure", text: plainError(t, output) ?? t("why>error>command"), output }
+  }
+  // An object that nothing uses may only be the first half of a solution.
+  const isMistake = cause.say.startsWith("review/") && !cause.say.startsWith("review/unused")
+  return { source: isMistake ? "review" : "diagnosis", text: causesText([cause]) }
+}

@@ -1,0 +1,28 @@
+import type { Text } from "../../../messages/format.ts"
+
+const lengthMax = 200
+
+const fieldError =
+  /(?:^|\s)[\w./[\]-]*?(\w+)(?:\[[^\]]*\])?: (Required value|Invalid value|Unsupported value|Duplicate value|Not found|Forbidden)(?:: (.*))?/
+const value = /^("(?:[^"\\]|\\.)*"|\S*?[[{].*[\]}]|[^:]*)(?:: (.*))?$/
+/** What kubectl puts before the API server's reason. */
+const prefixes = /^(error: |Error from server( \(\w+\))?: |error when \w+ "[^"]*": |\S+ "[^"]*" is forbidden: )+/i
+
+const isReadable = (text: string): boolean => text !== "" && text.length <= lengthMax && !/[{}\\…]/.test(text)
+
+/** The point of an error of kubectl or the API server, as a sentence. Undefined if it cannot be picked out. */
+export function plainError(t: Text, error: string): string | undefined {
+  const [, field, problem, rest = ""] = fieldError.exec(error) ?? []
+  if (field === undefined) {
+    const reason = error.trim().replace(prefixes, "").replace(/\.$/, "")
+    return isReadable(reason) && !reason.includes("\n") ? t("why>error>other", { reason }) : undefined
+  }
+  const hasValue = problem !== "Required value" && problem !== "Forbidden"
+  const [, given = "", detail = ""] = hasValue ? (value.exec(rest) ?? []) : ["", "", rest]
+  const reason = detail.replace(/ \((e\.g\.|regex).*|\.$/, "")
+  if (/immutable|may not change/.test(detail)) return t("why>error>immutable", { field })
+  if (problem === "Not found") return t("why>error>notFound", { field, given })
+  if (problem === "Duplicate value") return t("why>error>duplicate", { field })
+  if (isReadable(reason)) return t("why>error>field", { field, reason })
+  return t(problem === "Required value" ? "why>error>required" : "why>error>invalid", { field })
+}
