@@ -37,4 +37,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "traffic>compared>title",
   "why>goal>causes",
   "why>goal>finding",
+  "views>fact>restartedByLiveness",
+  "views>fact>restartedByStartup",
+  "views>fact>utilization",
 ])

@@ -86,7 +86,6 @@ type FactName =
   | "noReadyEndpoints"
   | "closedPort"
   | "undeclaredPort"
-  | "utilization"
   | "noMetrics"
   | "externalIpPending"
   | "apiServer"
@@ -114,8 +113,12 @@ type FactName =
   | "exited"
   | "stoppedByLiveness"
   | "stoppedByStartup"
-  | "restartedByLiveness"
-  | "restartedByStartup"
+  | "afterLiveness"
+  | "afterStartup"
+  | "afterOutOfMemory"
+  | "afterExit"
+  | "afterFailedStart"
+  | "afterLoss"
   | "outOfMemory"
   | "startFailed"
   | "imageNotFound"
@@ -195,6 +198,14 @@ export interface GraphObject {
   readonly count?: string | undefined
   readonly detail?: Fact | undefined
   readonly problem?: Fact | undefined
+  /** Why one of a Pod's containers last restarted. */
+  readonly lastRestart?: Fact | undefined
+  /** What an autoscaler measures, or the CPU usage of a Pod that is autoscaled or busy. */
+  readonly load?: Load | undefined
+  /** What a Pod reserves on its node, in the units of an `Allocation`. */
+  readonly requested?: Readonly<Record<NodeResource, number>> | undefined
+  /** Whether a Service accepts connections from outside the cluster. */
+  readonly isExposed?: boolean
   /** How it differs from Git, according to Argo CD. */
   readonly drift?: readonly Fact[]
   /** An Argo CD Application's health. Its `look` and `status` are about the sync. */
@@ -223,6 +234,25 @@ export interface GraphObject {
   readonly gauges?: readonly { readonly name: string; readonly percent: number; readonly text: string }[]
   /** A Service's cluster IP and ports, as `kubectl get` prints them. */
   readonly address?: string
+}
+
+export type NodeResource = "cpu" | "memory"
+
+/** Usage as a percentage of what is requested. */
+export interface Load {
+  readonly resource: NodeResource
+  /** Undefined until it has been measured. */
+  readonly percent: number | undefined
+  /** The percentage that an autoscaler aims at. */
+  readonly target: number | undefined
+}
+
+/** A Pod's recent connections to a Service, or straight to a Pod of another workload. */
+export interface Call {
+  readonly from: string
+  readonly to: string
+  /** Whether the last, or several recent ones, were refused, dropped or not answered. An HTTP error is an answer. */
+  readonly isFailing: boolean
 }
 
 export interface Revision {
@@ -278,6 +308,9 @@ export interface ObjectGraph {
   /** Oldest first, so that a new object does not displace the others. */
   readonly objects: readonly GraphObject[]
   readonly edges: readonly GraphEdge[]
+  readonly calls?: readonly Call[] | undefined
+  /** The keys of the Nodes and Namespaces that are being deleted. They are drawn as frames, and are not in `objects`. */
+  readonly terminating?: readonly string[]
   /** By node name. Pods of hidden namespaces count too. `disks` names the claims whose disks are attached. */
   readonly allocation: Readonly<
     Record<string, { readonly cpu: Allocation; readonly memory: Allocation; readonly disks?: readonly string[] }>
@@ -399,6 +432,7 @@ export interface ContainerDetail {
   readonly state: string
   readonly problem: Fact | undefined
   readonly restarts: number
+  readonly lastRestart: Fact | undefined
   readonly ports: readonly string[]
   readonly requests: string
   readonly limits: string

@@ -238,3 +238,14 @@ test("cards do not blame a corrected image for the old pull error", async () => 
   expect(object("pods/default/web")).toMatchObject({ status: expect.stringContaining("ImagePull"), problem: undefined })
   expect(diagram.pod?.containers[0]?.problem).toBeUndefined()
 })
+
+test("the graph has the calls that Pods make, unless causes are hidden", async () => {
+  const { run, look, page, diagram } = await openCluster({ nodes: 1 })
+  await run("kubectl run api --image=nginx --port=80 --expose")
+  await run("kubectl run client --image=busybox -- sh -c 'while true; do wget -qO- api; sleep 1; done'")
+  expect(diagram.graph?.calls).toEqual([{ from: "pods/default/client", to: "services/default/api", isFailing: false }])
+  expect((await run("true", 10)).diagram?.graph).toBeUndefined()
+  page.send({ type: "direction", causes: "hidden" })
+  await look()
+  expect(diagram.graph?.calls).toBeUndefined()
+})

@@ -10,6 +10,7 @@ import { viewGraph } from "./graph/graph.ts"
 import { viewNetwork } from "./network-view.ts"
 import type { ObjectTracker } from "./object-changes.ts"
 import { OtherBranch } from "./other-branch.ts"
+import { viewPodActivity, type PodActivity } from "./pod-activity.ts"
 import { viewPodDetail } from "./pod-detail.ts"
 import { SequenceTracer } from "./sequence-view.ts"
 import { viewDegradations } from "./degradations.ts"
@@ -56,6 +57,7 @@ export class DiagramFeed {
   #metrics = new MetricsFeed()
   #showsMachines = true
   #strain: { readonly period: number; readonly byPod: Strain } = { period: -1, byPod: {} }
+  #activity: { readonly moment: string; readonly value: PodActivity } | undefined
   /** The key of the Pod in the Pod view. */
   #shownPod = ""
   #last = { request: "", version: -1, wallMillis: -Infinity }
@@ -88,6 +90,7 @@ export class DiagramFeed {
     if (isSameRequest && wallMillis - this.#last.wallMillis < interval) return {}
     const objectsChanged = !isSameRequest || current.version !== this.#last.version
     this.#last = current
+    if (!isSameRequest) this.#activity = undefined
     let data: DiagramData
     let otherBranch: Frame["otherBranch"]
     try {
@@ -158,6 +161,7 @@ export class DiagramFeed {
               probes,
               delivery,
               strain,
+              activityOf: runtime && ((pods) => this.#activityAt(kernel, portsAge, pods)),
             }),
             ...machines,
           },
@@ -178,6 +182,13 @@ export class DiagramFeed {
       this.#strain = { period, byPod: prometheus.type === "running" ? viewPodStrain(prometheus) : {} }
     }
     return this.#strain.byPod
+  }
+
+  /** The machines are read once in each `period`, however often objects change. */
+  #activityAt(kernel: Kernel, period: number, pods: readonly Pod[]): PodActivity {
+    const moment = `${"branch" in this.#history ? this.#history.branch.id : 0} ${period}`
+    if (this.#activity?.moment !== moment) this.#activity = { moment, value: viewPodActivity(kernel, pods) }
+    return this.#activity.value
   }
 
   #viewHistory(request: DiagramRequest): Promise<HistoryFacts> {

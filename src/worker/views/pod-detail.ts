@@ -20,7 +20,14 @@ import type { ObjectTracker } from "./object-changes.ts"
 import type { ResourceList } from "../../core/api/rules/resources.ts"
 import { viewPodProcesses } from "./pod-processes.ts"
 import type { Degradations } from "./degradations.ts"
-import { lastResult, stoppedByProbe, withProbeStop, type ProbeEvidence, type ProbeReader } from "./probes.ts"
+import {
+  lastRestartOf,
+  lastResult,
+  stoppedByProbe,
+  withStopReason,
+  type ProbeEvidence,
+  type ProbeReader,
+} from "./probes.ts"
 
 interface PodOptions extends Pick<DiagramRequest, "withoutCauses"> {
   /** Undefined if the machines' real state is hidden. */
@@ -48,7 +55,7 @@ export function viewPodDetail(
   const evidence = { kills: objects.probeKillsOf(pod), workers: withoutCauses ? [] : (probes?.(pod) ?? []) }
   const volumes = viewVolumes(pod, index)
   return {
-    object: withoutCauses ? withoutProblem(object) : withProbeStop(object, pod, evidence),
+    object: withoutCauses ? withoutProblem(object) : withStopReason(object, pod, evidence),
     owner: owner ? `${owner.kind} ${owner.metadata.name}` : "",
     containers: [
       ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init", evidence)),
@@ -64,7 +71,11 @@ export function viewPodDetail(
   }
 }
 
-const withoutProblem = <Card extends object>(card: Card): Card => ({ ...card, problem: undefined })
+const withoutProblem = <Card extends object>(card: Card): Card => ({
+  ...card,
+  problem: undefined,
+  lastRestart: undefined,
+})
 
 function viewContainer(
   pod: Pod,
@@ -86,6 +97,7 @@ function viewContainer(
     state: running ? "Running" : (terminated?.reason ?? waiting?.reason ?? "Waiting"),
     problem: stoppedByProbe(pod, container, problem, evidence) ?? problem,
     restarts: status?.restartCount ?? 0,
+    lastRestart: lastRestartOf(pod, container, evidence),
     ports: (container.ports ?? []).map(({ containerPort, protocol }) => `${containerPort}/${protocol}`),
     requests: amountsText(container.resources?.requests),
     limits: amountsText(container.resources?.limits),

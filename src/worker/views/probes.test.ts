@@ -40,8 +40,8 @@ test("a card says that a liveness probe restarted its container, but not after a
     page.send({ type: "seek", at: now })
     await page.advance()
     await look()
-    expect(diagram.graph?.objects.find(({ pod }) => pod)?.detail).toEqual(
-      now === after.now ? { say: "restartedByLiveness", about: { name: "web" } } : undefined,
+    expect(diagram.graph?.objects.find(({ pod }) => pod)?.lastRestart).toEqual(
+      now === after.now ? { say: "afterLiveness" } : undefined,
     )
   }
 })

@@ -75,20 +75,28 @@ export function stoppedByProbe(
   return probe && { say: probe === "startup" ? "stoppedByStartup" : "stoppedByLiveness", about: { name } }
 }
 
-function restartedByProbe(pod: Pod, container: Container, evidence: ProbeEvidence): Fact | undefined {
-  const { name } = container
-  const probe = fatalProbe(name, statusOf(pod, container)?.lastState?.terminated, evidence)
-  return probe && { say: probe === "startup" ? "restartedByStartup" : "restartedByLiveness", about: { name } }
+/** Why the previous run of a container ended; undefined if it has not restarted. */
+export function lastRestartOf(pod: Pod, container: Container, evidence: ProbeEvidence): Fact | undefined {
+  const { lastState, restartCount } = statusOf(pod, container) ?? {}
+  const run = lastState?.terminated
+  if (!run || !restartCount) return undefined
+  if (run.reason === "OOMKilled") return { say: "afterOutOfMemory" }
+  if (run.reason === "StartError") return { say: "afterFailedStart" }
+  if (run.reason === "Unknown" || run.reason === "ContainerStatusUnknown") return { say: "afterLoss" }
+  const probe = fatalProbe(container.name, run, evidence)
+  if (probe) return { say: probe === "startup" ? "afterStartup" : "afterLiveness" }
+  return { say: "afterExit", about: { code: run.exitCode } }
 }
 
-/** A Pod's card, with the probe that stopped or last restarted one of its containers. */
-export function withProbeStop(card: GraphObject, pod: Pod, evidence: ProbeEvidence): GraphObject {
+/** A Pod's card, with the probe that stopped one of its containers, or else the reason for the last restart. */
+export function withStopReason(card: GraphObject, pod: Pod, evidence: ProbeEvidence): GraphObject {
   if (pod.metadata.deletionTimestamp) return card
   const containers = [...(pod.spec.initContainers ?? []), ...pod.spec.containers]
   const problem = containers.map((each) => stoppedByProbe(pod, each, card.problem, evidence)).find(Boolean)
   if (problem) return { ...card, problem }
-  const awaitsReadiness = typeof card.detail === "object" && card.detail.say === "readinessFailing"
-  if (card.problem || awaitsReadiness) return card
-  const detail = containers.map((each) => restartedByProbe(pod, each, evidence)).find(Boolean)
-  return detail ? { ...card, detail } : card
+  if (card.problem) return card
+  const endOf = (container: Container): string => statusOf(pod, container)?.lastState?.terminated?.finishedAt ?? ""
+  const latestFirst = containers.toSorted((a, b) => (endOf(a) < endOf(b) ? 1 : -1))
+  const lastRestart = latestFirst.map((each) => lastRestartOf(pod, each, evidence)).find(Boolean)
+  return lastRestart ? { ...card, lastRestart } : card
 }

@@ -71,7 +71,7 @@ export function summaryOf({ config }: KubeletState, context: Context): JsonObjec
 
 /** A container's usage at the sample taken at time `at`. Undefined unless the container started before that sample. */
 export function usedBy(
-  context: Context,
+  context: { readonly disk: Pick<Context["disk"], "read">; readonly now: Micros },
   { id, image, startedAt = 0 as Micros }: RuntimeContainer,
   at: Micros,
 ): Usage | undefined {

@@ -32,3 +32,17 @@ export function boundsOf(rects: readonly Rect[]): Rect | undefined {
   const right = Math.max(...rects.map((rect) => rect.x + rect.width))
   return { x, y, width: right - x, height: Math.max(...rects.map((rect) => rect.y + rect.height)) - y }
 }
+
+export const sidesOf = (rect: Rect): readonly Rect[] => [
+  { ...rect, height: 0 },
+  { ...rect, width: 0 },
+  { ...rect, y: rect.y + rect.height, height: 0 },
+  { ...rect, x: rect.x + rect.width, width: 0 },
+]
+
+/** The rectangle between each point and the next. */
+export const segmentsOf = (points: readonly Point[]): readonly Rect[] =>
+  points.slice(1).map((end, i) => {
+    const { x, y } = points[i] ?? end
+    return { x: Math.min(x, end.x), y: Math.min(y, end.y), width: Math.abs(end.x - x), height: Math.abs(end.y - y) }
+  })

@@ -1,18 +1,28 @@
 import type { INode } from "kubernetes-models/v1"
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Served } from "../../../core/api/meta.ts"
 import { amountsOf, podRequests } from "../../../core/api/rules/pod-requests.ts"
-import type { ObjectGraph } from "../../protocol/diagram.ts"
+import type { GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
 import { disksOn } from "./attachments.ts"
 import { pluralOf, type ObjectIndex } from "./object-index.ts"
 
 const millicoresPerCore = 1000
 const bytesPerGibibyte = 2 ** 30
 
+const hasEnded = ({ status }: Pod): boolean => status.phase === "Succeeded" || status.phase === "Failed"
+
+/** Undefined for a Pod that reserves nothing. */
+export function requestedBy(pod: Pod): GraphObject["requested"] {
+  const { cpu = 0, memory = 0 } = podRequests(pod)
+  if (hasEnded(pod) || cpu + memory === 0 || !Number.isFinite(cpu + memory)) return undefined
+  return { cpu: cpu / millicoresPerCore, memory: memory / bytesPerGibibyte }
+}
+
 /** Requests against allocatable resources for each node, as in `kubectl describe node`. */
 export function allocationOf(index: ObjectIndex): ObjectGraph["allocation"] {
   const requested = new Map<string | undefined, { cpu: number; memory: number }>()
   for (const pod of index.pods) {
-    if (pod.status.phase === "Succeeded" || pod.status.phase === "Failed") continue
+    if (hasEnded(pod)) continue
     const { cpu = 0, memory = 0 } = podRequests(pod)
     const sum = requested.get(pod.spec.nodeName) ?? { cpu: 0, memory: 0 }
     requested.set(pod.spec.nodeName, { cpu: sum.cpu + cpu, memory: sum.memory + memory })

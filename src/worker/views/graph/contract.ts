@@ -14,7 +14,21 @@ export interface Reference {
 
 /** The content of an object's box and its edges. Edges from owners are added for every kind. */
 export interface Description extends Partial<
-  Pick<GraphObject, "look" | "count" | "detail" | "problem" | "revision" | "pod" | "address" | "facts" | "gauges">
+  Pick<
+    GraphObject,
+    | "look"
+    | "count"
+    | "detail"
+    | "problem"
+    | "revision"
+    | "pod"
+    | "address"
+    | "facts"
+    | "gauges"
+    | "load"
+    | "requested"
+    | "isExposed"
+  >
 > {
   readonly status: GraphObject["status"]
   readonly references?: readonly Reference[]

@@ -1,6 +1,8 @@
 import { expect, test } from "vitest"
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { ObjectTracker } from "../object-changes.ts"
+import { lastRestartOf } from "../probes.ts"
 import { describeObject } from "./graph.ts"
 import { containerProblem, creationFault, schedulingFault } from "./faults.ts"
 import { ObjectIndex } from "./object-index.ts"
@@ -158,4 +160,24 @@ test.each([
   const described = describeObject(key, new ObjectTracker(0), new ObjectIndex(new Map([[key, object], service])))
   expect(described?.object.problem).toEqual(problem)
   expect(described?.references).toMatchObject([{ key: service[0], inactive: problem !== undefined }])
+})
+
+test.each(["PersistentVolumeClaim", "Service", "ConfigMap", "Deployment"])(
+  "a %s shows that it is being deleted",
+  (kind) => {
+    const subject = entry(kind, "data", { status: { phase: "Bound" } }, { deletionTimestamp: "2026-01-01T00:00:00Z" })
+    const described = describeObject(subject[0], new ObjectTracker(0), new ObjectIndex(new Map([subject])))
+    expect(described?.object).toMatchObject({ look: "terminating", status: "Terminating", count: "Terminating" })
+  },
+)
+
+test.each([
+  ["OOMKilled", 1, { say: "afterOutOfMemory" }],
+  ["Unknown", 1, { say: "afterLoss" }],
+  ["Error", 2, { say: "afterExit", about: { code: 137 } }],
+  ["Error", 0, undefined],
+])("the last restart of a container that ended with %s and has %i restarts", (reason, restartCount, expected) => {
+  const status = { name: "app", restartCount, lastState: { terminated: { reason, exitCode: 137 } } }
+  const pod = { status: { containerStatuses: [status] } } as unknown as Pod
+  expect(lastRestartOf(pod, { name: "app" }, { kills: [], workers: [] })).toEqual(expected)
 })

@@ -14,7 +14,11 @@ import { ObjectIndex, pluralOf, podKey } from "./object-index.ts"
 import type { Degradations } from "../degradations.ts"
 import { closedPortFault } from "./closed-port.ts"
 import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
-import { withProbeStop, type ProbeReader } from "../probes.ts"
+import { withStopReason, type ProbeReader } from "../probes.ts"
+import type { PodActivity } from "../pod-activity.ts"
+import { callsBetween } from "./calls.ts"
+import { deletionOf, terminatingFrames } from "./deletion.ts"
+import { withPodLoads } from "./load.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
 export const podsMax = 220
@@ -31,6 +35,7 @@ interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | 
   readonly runtime?: RuntimeFacts | undefined
   readonly probes?: ProbeReader | undefined
   readonly delivery?: DeliveryFacts | undefined
+  readonly activityOf?: ((pods: readonly Pod[]) => PodActivity) | undefined
   /** The Pods that fail requests or are slow, by key. */
   readonly strain?: Readonly<Record<string, Fact>> | undefined
 }
@@ -40,7 +45,16 @@ export function viewGraph(
   objects: ObjectTracker,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { include = [], withoutPods = false, withoutCauses = false, runtime, probes, delivery, strain }: GraphOptions = {},
+  {
+    include = [],
+    withoutPods = false,
+    withoutCauses = false,
+    runtime,
+    probes,
+    delivery,
+    strain,
+    activityOf,
+  }: GraphOptions = {},
 ): ObjectGraph {
   const index = new ObjectIndex(objects.all)
   const hiddenKeys = hiddenAddonPermissions(index, hiddenNamespaces)
@@ -60,10 +74,11 @@ export function viewGraph(
     .flatMap((key) => describeObject(key, objects, index) ?? [])
     .map((each): Described => {
       if (withoutCauses) return { ...each, object: { ...each.object, problem: undefined } }
-      if (runtime && each.object.role === "service") return withClosedPort(each, index, runtime)
+      if (runtime && each.object.role === "service" && each.object.look !== "terminating")
+        return withClosedPort(each, index, runtime)
       if (each.object.role !== "pod") return each
       const pod = index.all.get(each.object.key) as Pod
-      const card = withProbeStop(each.object, pod, { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] })
+      const card = withStopReason(each.object, pod, { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] })
       const [first] = degradations[pod.metadata.uid ?? ""] ?? []
       const problem = card.problem ?? (card.look === "ready" ? strain?.[card.key] : undefined)
       return {
@@ -74,8 +89,14 @@ export function viewGraph(
   // A DNS outage breaks every application, so it shows even while kube-system is hidden.
   const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)
   if (dns?.object.problem) described.push(dns)
+  const connected = connect(described, index)
+  const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)
+  const activity = withoutCauses || pods.length > podsMax ? undefined : activityOf?.(pods)
+  const measured = activity ? { ...connected, objects: withPodLoads(connected, activity.coresUsed) } : connected
   return {
-    ...withDelivery(connect(described, index), objects.all, { facts: delivery, hiddenNamespaces, withoutCauses }),
+    ...withDelivery(measured, objects.all, { facts: delivery, hiddenNamespaces, withoutCauses }),
+    calls: activity && callsBetween(connected.objects, objects.all, activity.connections),
+    terminating: terminatingFrames(index),
     allocation: allocationOf(index),
     omitted: visible.length - keys.length,
     unscheduled: index.pods.filter(({ spec }) => !spec?.nodeName).length,
@@ -121,6 +142,7 @@ export function describeObject(key: string, objects: ObjectTracker, index: Objec
       look: view.look,
       workload,
       ...content,
+      ...deletionOf(source, content.status),
     },
     references: owner === undefined ? references : [{ key: owner, type: "owns", reversed: true }, ...references],
   }

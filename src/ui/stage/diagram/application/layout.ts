@@ -3,18 +3,21 @@ import type { GraphEdge, GraphObject, ObjectGraph, Role } from "../../../../work
 import type { DiagramPart } from "../../../../world/scenarios/direction.ts"
 import type { Display } from "../direction.ts"
 import { serviceRateText } from "../../../tools/traffic/service-rate-text.ts"
+import { callLinks } from "../call-links.ts"
 import type { Appearance } from "../cards/appearance.ts"
-import { detailRow, objectCard } from "../cards/object-card.ts"
+import { detailRow, objectCard, terminatingPhrase } from "../cards/object-card.ts"
 import { podCard, podHeight } from "../cards/pod-card.ts"
-import { slots, type Area } from "../layout/arrange.ts"
+import { slots } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import { across, labelSize, type Wire } from "../layout/wire.ts"
+import { across, alongLeft, labelSize, type Wire } from "../layout/wire.ts"
+import { centre, type Point, type Rect } from "../rect.ts"
 import type { Requests } from "../requests.ts"
 import { factText } from "../scene.ts"
+import { columnsOf, type Column } from "./columns.ts"
 import { deliveryWires, gutterWidth, isDelivery, placeDelivery } from "./delivery.ts"
 import { tabulate, type ColumnRole, type Table } from "./table.ts"
 
@@ -30,12 +33,10 @@ export interface ApplicationFacts {
 const detailedMax = 7
 /** A narrower Service would spread its ports and selector over many lines. */
 const detailedWidthMin = 140
-const widthMax = 1400
 /** A repository and an Application fit side by side, however few columns there are. */
 const deliveryWidthMin = 800
-/** Without the padding of the cards. */
-const textWidthMin = { pod: 134, other: 94 }
-const podColumnWeight = 1.35
+/** Between the cards of different roles in one column, by level of detail. */
+const roleGaps = [20, 16, 14, 12, 10]
 const offCentreMax = 40
 /** Between rows, by level of detail. */
 const rowGaps = [20, 14, 10, 6, 5]
@@ -82,30 +83,9 @@ export function applicationSubject(facts: ApplicationFacts): Subject {
     key: table.columns.join(),
     comfortableWidth: () => 100 + 220 * table.columns.length,
     load: objects.length + objects.filter(({ problem, drift }) => problem || drift?.length).length,
+    links: (t, rects) => callLinks(t, facts, rects),
     draw: (sheet) => drawApplication(sheet, facts, table),
   }
-}
-
-interface Column extends Omit<Area, "y"> {
-  readonly role: ColumnRole
-}
-
-/** In a narrow pane the gaps give way before the cards do. */
-function columnsOf({ pane, density }: Sheet, roles: readonly ColumnRole[], gutter: number): readonly Column[] {
-  const available = Math.min(pane.width, widthMax) - gutter - 2 * (density.margin + density.padX)
-  const columnWidthMin = { pod: textWidthMin.pod + 2 * density.padX, other: textWidthMin.other + 2 * density.padX }
-  const cardsWidth = columnWidthMin.pod + (roles.length - 1) * columnWidthMin.other
-  const gapMax = Math.min(64, Math.max(40, available / 17))
-  const gap = Math.floor(Math.min(gapMax, Math.max(18, (available - cardsWidth) / Math.max(1, roles.length - 1))))
-  const room = available - gap * (roles.length - 1)
-  const other = Math.floor(Math.min(300, Math.max(columnWidthMin.other, room / (roles.length - 1 + podColumnWeight))))
-  const pod = Math.floor(Math.min(460, Math.max(columnWidthMin.pod, room - other * (roles.length - 1))))
-  const widths = roles.map((role) => (role === "pod" ? pod : other))
-  return roles.map((role, i) => ({
-    role,
-    width: widths[i] ?? 0,
-    x: widths.slice(0, i).reduce((x, width) => x + width + gap, density.margin + density.padX),
-  }))
 }
 
 const noPodsId = (service: string): string => `no-pods:${service}`
@@ -120,7 +100,8 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
   const area = { x: margin, width: width - gutter - 2 * margin }
   const tableTop = margin + placeDelivery(sheet, facts.graph, facts.appearances, { ...area, y: margin })
   const gap = rowGaps[density.level] ?? 0
-  const headings = (table.rows.length > 0 ? columns : []).map(({ role, ...column }) => {
+  const hasHeadings = table.rows.length > 0 && columns.length === table.columns.length
+  const headings = (hasHeadings ? columns : []).map(({ roles: [role = "pod"], ...column }) => {
     const hint = density.level < level.tight ? t(`views>column>${role}>hint`) : ""
     const rows = [row(phrase(text(t(`views>column>${role}>name`), "name", density.body))), detailRow(sheet, hint)]
     return sheet.place({ id: `column:${role}`, frame: "none", rows }, { ...column, y: tableTop }).height
@@ -129,11 +110,12 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
   for (const [namespace, rows] of groupBy(table.rows, (each) => each.namespace)) {
     const subject = `namespace:${namespace}`
     // A PersistentVolume stands beside its claim, and outside the claim's namespace.
-    const last = namespace ? columns.findLast(({ role }) => role !== "volume") : undefined
+    const last = namespace ? columns.findLast(({ roles }) => !roles.includes("volume")) : undefined
     const boxWidth = last ? last.x + last.width + density.padX - area.x : area.width
     const top = y
     const title = t(namespace ? "views>application>namespace" : "views>application>clusterScoped", { namespace })
-    const heading: Card = { id: `title:${subject}`, frame: "none", rows: [detailRow(sheet, title)] }
+    const state = facts.graph.terminating?.includes(`namespaces/${namespace}`) && terminatingPhrase(sheet)
+    const heading: Card = { id: `title:${subject}`, frame: "none", rows: [row(...detailRow(sheet, title), state)] }
     y +=
       density.padY +
       sheet.place(
@@ -191,8 +173,9 @@ function placeRow(
     const showsNamespace = appearance.object.namespace !== namespace
     return objectCard(sheet, appearance, {
       isBrief,
-      showsKind: !isBrief || density.level === level.spacious,
+      showsKind: !isBrief || columns.length < table.columns.length || density.level === level.spacious,
       showsNamespace,
+      width,
       note: traffic && serviceRateText(t, traffic),
     })
   }
@@ -202,7 +185,7 @@ function placeRow(
     marks: ["problem", "dashed"],
     rows: [row(phrase(text(t("views>application>noPods"), "problem", density.body)))],
   }
-  const placeCell = (target: Sheet, { role, x, width }: Column, top: number): number => {
+  const placeRole = (target: Sheet, role: ColumnRole, { x, width }: Column, top: number): number => {
     const own = objects.flatMap((object) => (object.role === role ? (appearances.get(object.key) ?? []) : []))
     const cards = [
       ...own.map((each) => cardOf(each, width)),
@@ -217,6 +200,12 @@ function placeRow(
     }
     return slots(target, items, { x, y: top, width }, options)
   }
+  const placeCell = (target: Sheet, column: Column, top: number): number =>
+    column.roles.reduce((used, role) => {
+      const offset = used > 0 ? used + (roleGaps[density.level] ?? 0) : 0
+      const height = placeRole(target, role, column, top + offset)
+      return height > 0 ? offset + height : used
+    }, 0)
   const heights = columns.map((column) => sheet.measure((scratch) => placeCell(scratch, column, 0)))
   const needed = Math.max(...heights)
   const hasGrown = needed > (sheet.recall(`${key} height`) ?? -1)
@@ -229,13 +218,21 @@ function placeRow(
   )
   for (const [i, column] of columns.entries()) {
     // A new cell is centred in its row, and then stays unless the row grows a lot.
-    const [name, own = 0] = [`${key} ${column.role} offset`, heights[i]]
+    const [name, own = 0] = [`${key} ${column.roles.join()} offset`, heights[i]]
     const centred = Math.floor((needed - own) / 2)
     const before = sheet.recall(name) ?? centred
     const offset = Math.min(height - own, hasGrown && centred - before > offCentreMax ? centred : before)
     if (own > 0) placeCell(sheet, column, y + sheet.remember(name, offset))
   }
   return height
+}
+
+/** In one column, only neighbours are joined directly. A Service's wires all run at the left, like a bus. */
+function routeOf(from: Rect, to: Rect, { type }: GraphEdge): readonly Point[] {
+  if (from.x !== to.x) return across(from, to, true)
+  const [startY, endY] = from.y < to.y ? [from.y + from.height, to.y] : [from.y, to.y + to.height]
+  if (type === "selects" || Math.abs(endY - startY) > Math.max(...roleGaps)) return alongLeft(from, to)
+  return [startY, endY].map((y) => ({ x: centre(from).x, y }))
 }
 
 function wiresOf(
@@ -260,6 +257,6 @@ function wiresOf(
       const label = gap >= textWidth(words, labelSize) && !ends.some((end) => labelled.has(end)) ? words : undefined
       for (const end of ends) labelled.add(end)
       const colour = edge.type === "selects" ? appearances.get(edge.from)?.colour : undefined
-      return [{ ...edge, points: across(from, to, true), label, colour, requests: requests.along(edge) }]
+      return [{ ...edge, points: routeOf(from, to, edge), label, colour, requests: requests.along(edge) }]
     })
 }

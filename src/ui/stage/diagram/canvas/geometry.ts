@@ -1,5 +1,5 @@
 import type { Layout } from "../layout/layout.ts"
-import { boundsOf, type Point, type Rect, type Size } from "../rect.ts"
+import { segmentsOf, sidesOf, type Rect, type Size } from "../rect.ts"
 
 /** The places in a layout without their content, which changes far more often. */
 export interface Geometry extends Size {
@@ -8,18 +8,6 @@ export interface Geometry extends Size {
   readonly obstacles: readonly Rect[]
   /** The wires and the borders of groups, which notes avoid if they can. */
   readonly lines: readonly Rect[]
-}
-
-const sidesOf = (rect: Rect): readonly Rect[] => [
-  { ...rect, height: 0 },
-  { ...rect, width: 0 },
-  { ...rect, y: rect.y + rect.height, height: 0 },
-  { ...rect, x: rect.x + rect.width, width: 0 },
-]
-
-function segmentsOf(points: readonly Point[]): readonly Rect[] {
-  const corners = points.map((point) => ({ ...point, width: 0, height: 0 }))
-  return corners.slice(1).flatMap((_, i) => boundsOf(corners.slice(i, i + 2)) ?? [])
 }
 
 export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geometry {

@@ -36,6 +36,7 @@ import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { EtcdRevision } from "../cards/etcd-revision.tsx"
 import { useCan } from "../../../cluster/engine/policy.ts"
+import { Bar } from "./bar.tsx"
 
 const icons: Readonly<Record<IconName, LucideIcon>> = {
   pod: Box,
@@ -97,7 +98,7 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
         // The space keeps the words of a card apart when its text is copied or searched.
         <span
           className={`truncate ${tones[span.tone]}`}
-          style={{ fontSize: span.size }}
+          style={{ fontSize: span.size, minWidth: span.widthMin }}
           translate={untranslated.has(span.tone) ? "no" : undefined}
         >
           {span.showsRevision ? <EtcdRevision text={span.text} /> : span.text}
@@ -143,11 +144,7 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
     case "status":
       return <StatusShape status={span.look} size={statusSize} />
     case "bar":
-      return (
-        <span className="pointer-events-auto h-1.5 min-w-3.5 grow rounded-full bg-track" title={span.hint}>
-          <span className="block h-full rounded-full bg-muted" style={{ width: `${span.percent}%` }} />
-        </span>
-      )
+      return <Bar span={span} />
     case "ring":
       return <HeartbeatRing name={span.node} size={span.size} />
     case "heartbeat":

@@ -48,10 +48,13 @@ export const edgesOf = (wires: readonly Wire[], end: string | undefined): WireEd
 /** Draws a wire along the route that the layout has computed. */
 export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): ReactNode {
   if (!data) return null
-  const { from, to, points, state, label, requests } = data.wire
+  const { from, to, points, state, label, labelAt, isCall, requests } = data.wire
   const colour = colourOf(data.wire)
   const labelWidth = textWidth(label ?? "", labelSize)
   const [start = { x: 0, y: 0 }, next = start] = points
+  const baseline = labelAt
+    ? { x: labelAt.x, y: labelAt.y + 4 }
+    : { x: (start.x + next.x) / 2, y: (start.y + next.y) / 2 - 5 }
   return (
     <g
       data-from={from}
@@ -69,8 +72,9 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
         strokeDasharray={state === "active" ? undefined : "3 4"}
       />
       <path d={arrowheadOf(points)} fill={colour} />
+      {isCall && <circle cx={start.x} cy={start.y} r="3" fill="var(--raised)" stroke={colour} strokeWidth="1.5" />}
       {label && (
-        <g transform={`translate(${(start.x + next.x) / 2} ${(start.y + next.y) / 2 - 5})`}>
+        <g transform={`translate(${baseline.x} ${baseline.y})`}>
           <rect
             x={-labelWidth / 2}
             y={2 - labelSize}

@@ -5,6 +5,7 @@ import type { Text } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
 import type { TagSpan } from "../layout/content.ts"
 import { factText, sentences } from "../scene.ts"
+import { loadText } from "./load-gauge.ts"
 
 /** What every card of an object needs. */
 export interface Appearance {
@@ -49,7 +50,21 @@ function identityColours({ objects }: ObjectGraph): ReadonlyMap<string, string> 
 
 function describe(
   t: Text,
-  { kind, name, namespace, status, detail, problem, pod, revision, gauges = [], health, drift = [] }: GraphObject,
+  {
+    kind,
+    name,
+    namespace,
+    status,
+    detail,
+    problem,
+    pod,
+    revision,
+    gauges = [],
+    health,
+    drift = [],
+    load,
+    lastRestart,
+  }: GraphObject,
 ): string {
   return sentences(
     t(namespace ? "views>object>namespaced" : "views>object>global", {
@@ -60,6 +75,8 @@ function describe(
     }),
     pod?.node && t("views>object>onNode", { node: pod.node }),
     pod && pod.restarts > 0 && t("pod>restarts", { count: pod.restarts }),
+    factText(t, lastRestart),
+    load && loadText(t, load),
     revision && t(`views>revision>${revision.stage}`, { number: revision.number }),
     ...gauges.map((gauge) => `${gauge.name} ${gauge.text}`),
     health?.status,
@@ -78,6 +95,7 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
   const colours = identityColours(graph)
   const objects = new Map(graph.objects.map((object) => [object.key, object]))
   const edgesFrom = groupBy(graph.edges, ({ from }) => from)
+  const callsFrom = groupBy(graph.calls ?? [], ({ from }) => from)
   const appearanceOf = (object: GraphObject): Appearance => {
     const edges = edgesFrom.get(object.key) ?? []
     const relations = edges.slice(0, edgesDescribedMax).map(({ to, type, state }) => {
@@ -86,12 +104,16 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
       return t(`views>relation>${state}`, { verb: t(`views>edge>${type}`), kind, name })
     })
     const more = edges.length > relations.length && t("views>more", { count: edges.length - relations.length })
+    const calls = (callsFrom.get(object.key) ?? []).slice(0, edgesDescribedMax).map(({ to, isFailing }) => {
+      const { kind, name } = objects.get(to) ?? {}
+      return t(isFailing ? "views>call>failing" : "views>call>answered", { kind, name })
+    })
     const description = descriptions.get(object) ?? describe(t, object)
     descriptions.set(object, description)
     return {
       object,
       colour: object.missing ? undefined : colours.get(object.workload),
-      description: sentences(description, ...relations, more),
+      description: sentences(description, ...relations, more, ...calls),
     }
   }
   return new Map(graph.objects.map((object) => [object.key, appearanceOf(object)]))

@@ -1,18 +1,18 @@
 // The parts of a worker's group, above and below its Pods.
-import type { Allocation, HeldImage, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
+import type { HeldImage, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import { statusMessage } from "../../../widgets/shape.tsx"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Phrase, Span } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { phraseGap, rowWidth, spanGap } from "../layout/typeset.ts"
+import { rowWidth, spanGap } from "../layout/typeset.ts"
 import { describeNode } from "../machine-text.ts"
 import { agents, processCondition, processLook } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { shortTaintText } from "../taints.ts"
 import { machineFault } from "./machine-cards.ts"
-import { seenSpan } from "./object-card.ts"
+import { seenSpan, terminatingPhrase } from "./object-card.ts"
 import { imageRow } from "./image-row.ts"
 
 export interface Worker {
@@ -22,6 +22,8 @@ export interface Worker {
   readonly images?: readonly HeldImage[] | undefined
   /** Its heading has the button that adds a node to the zone. */
   readonly isFirstOfZone: boolean
+  /** Its Node is being deleted. */
+  readonly isTerminating?: boolean | undefined
   /** The machine no longer exists, and `host` only stands in for it. */
   readonly isRemoved?: boolean
 }
@@ -33,7 +35,11 @@ const heartbeatWidthMin = 40
 export const oneLineWidthMin = 190
 
 /** The node's name, zone and status. Its height does not depend on the status, so the Pods below it stay in place. */
-export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved }: Worker, width: number): Card {
+export function nodeHeading(
+  sheet: Sheet,
+  { host, node, isFirstOfZone, isRemoved, isTerminating }: Worker,
+  width: number,
+): Card {
   const { t, density, display } = sheet
   const isTight = density.level >= level.tight
   // A command shows a node's status, but not its heartbeats.
@@ -45,6 +51,7 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
     ? `${host.name}: ${t("views>cluster>removed")}.`
     : sentences(
         describeNode(t, host, node),
+        isTerminating && t(statusMessage("terminating")),
         node?.unschedulable && t("diagram>cordoned"),
         display.facts.includes("ips") && `${t("views>card>name>ips")} ${host.address}`,
       )
@@ -89,47 +96,11 @@ export function nodeHeading(sheet: Sheet, { host, node, isFirstOfZone, isRemoved
     isTight && width >= oneLineWidthMin + zoneWidth
       ? [row(name, withHeartbeat(name, ...ifRoom(name, state)), ...ifRoom(name, state))]
       : [row(name, ...ifRoom(name)), row(withHeartbeat())]
+  const lacksZone = zoneWidth > 0 && host.zone !== "" && !rows.some((each) => each.includes(zone))
   const address =
     display.facts.includes("ips") &&
     row(phrase(text(t("views>card>name>ips"), "muted", density.small), text(host.address, "label", density.small)))
-  return { ...frame, rows: [...rows, ...present(address)] }
-}
-
-const rounded = (amount: number, digits = amount < 0.01 ? 3 : 2): number => Number(amount.toFixed(digits))
-
-/** Requests against allocatable: what the scheduler counts, not what containers use. */
-export function nodeMeters(sheet: Sheet, { host, allocation }: Worker, width: number): Card | undefined {
-  const { t, density } = sheet
-  if (!allocation || !sheet.showsDetail("meters", level.snug)) return undefined
-  const meter = (resource: "cpu" | "memory", { requested, allocatable }: Allocation, detail: number): Phrase => {
-    const name = t(`views>meter>${resource}>name`)
-    const saysRequests = detail > (resource === "cpu" ? 2 : 3)
-    const amounts = { requested: rounded(requested), allocatable: rounded(allocatable) }
-    const exact = { requested: rounded(requested, 3), allocatable: rounded(allocatable, 3) }
-    const { spans } = phrase(
-      text(saysRequests ? `${name} ${t("views>cluster>requests")}` : name, "muted", density.small),
-      {
-        type: "bar",
-        percent: Math.min(100, Math.ceil((100 * requested) / (allocatable || 1))),
-        hint: t(`views>meter>${resource}>hint`, exact),
-      },
-      detail > (resource === "cpu" ? 0 : 1) &&
-        text(t(`views>meter>${resource}>amount`, amounts), "muted", density.small),
-    )
-    return { spans, align: "fill" }
-  }
-  const lines = [4, 3, 2, 1, 0].map((detail) => [
-    meter("cpu", allocation.cpu, detail),
-    meter("memory", allocation.memory, detail),
-  ])
-  const line = lines.find((meters) => rowWidth(meters) + phraseGap <= width)
-  // Where the meters are the subject, each gets a line with its amounts.
-  const stacked =
-    sheet.isPicked("meters") && density.level < level.dense
-      ? lines.find((meters) => meters.every((each) => rowWidth([each]) <= width))
-      : undefined
-  const rows = stacked && line !== lines[0] ? stacked.map((each) => [each]) : line && [line]
-  return rows && { id: `meters:${host.name}`, frame: "none", rows }
+  return { ...frame, rows: [...rows, ...present(lacksZone && row(phrase(...zone.spans)), address)] }
 }
 
 const disksShownMax = 2
@@ -139,7 +110,11 @@ const labelsShownMax = 3
 const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-ready|unschedulable|shutdown)$/
 
 /** The machine's real state, what that means for its Pods (`note`), the node's taints and disks, and its agents. */
-export function nodeFooter(sheet: Sheet, { host, node, allocation, images, isRemoved }: Worker, note = ""): Card {
+export function nodeFooter(
+  sheet: Sheet,
+  { host, node, allocation, images, isRemoved, isTerminating }: Worker,
+  note = "",
+): Card {
   const { t, density } = sheet
   const disks = allocation?.disks ?? []
   const showsEvicting = sheet.showsDetail("agents", level.spacious)
@@ -177,6 +152,7 @@ export function nodeFooter(sheet: Sheet, { host, node, allocation, images, isRem
       row(
         node?.seen && phrase(seenSpan(t, node.seen)),
         isRemoved ? phrase(badge(t("views>cluster>removed"), "fault", "off")) : machineFault(sheet, host),
+        isTerminating && terminatingPhrase(sheet),
         phrase(text(note, "problem", density.small)),
         ...flags.map((flag) => phrase(badge(flag, "flag"))),
       ),

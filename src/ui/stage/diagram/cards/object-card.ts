@@ -9,6 +9,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
+import { loadGauge } from "./load-gauge.ts"
 
 /** The frame of an API object: its workload's colour, and how it marks problems and revisions. */
 export function objectFrame({ object, colour, description }: Appearance): Omit<Card, "rows"> {
@@ -45,6 +46,9 @@ export function titleOf(
 /** A status as a shape and words. */
 export const statusOf = ({ density }: Sheet, look: GraphObject["look"], words: string): Phrase =>
   phrase(status(look), text(words, look === "failed" ? "problem" : "muted", density.small))
+
+/** For a Node or a Namespace. Other objects say it in their status. */
+export const terminatingPhrase = (sheet: Sheet): Phrase => statusOf(sheet, "terminating", sheet.t("status>terminating"))
 
 export const detailRow = ({ density }: Sheet, words: string, tone: "muted" | "label" | "plain" = "muted"): Row =>
   row(phrase(text(words, tone, density.small)))
@@ -113,8 +117,20 @@ export const factSentences = (sheet: Sheet, object: GraphObject): string =>
 const gaugeRows = ({ density }: Sheet, { gauges = [] }: GraphObject): readonly Row[] =>
   gauges.flatMap(({ name, percent, text: amounts }): readonly Row[] => [
     row(phrase(text(name, "reference", density.small)), atEnd(phrase(text(amounts, "label", density.small)))),
-    [{ spans: [{ type: "bar", percent, hint: `${name} ${amounts}` }], align: "fill" }],
+    [{ spans: [{ type: "bar", parts: [{ amount: percent }], scale: 100, hint: `${name} ${amounts}` }], align: "fill" }],
   ])
+
+function loadRows(sheet: Sheet, { object: { load, problem }, colour }: Appearance): readonly Row[] {
+  if (!load || problem) return []
+  return [[loadGauge(sheet, load, colour)], detailRow(sheet, sheet.t("views>load>target", { target: load.target }))]
+}
+
+const abbreviations: ReadonlyMap<string, string> = new Map([
+  ["HorizontalPodAutoscaler", "HPA"],
+  ["PersistentVolume", "PV"],
+  ["PersistentVolumeClaim", "PVC"],
+  ["PodDisruptionBudget", "PDB"],
+])
 
 export interface ObjectCardOptions {
   /** One of many: as space runs out it shrinks to its name and count. */
@@ -123,6 +139,8 @@ export interface ObjectCardOptions {
   readonly showsKind?: boolean
   /** False where a heading names the namespace. */
   readonly showsNamespace?: boolean
+  /** Set where the card may be too narrow for the name of its kind. */
+  readonly width?: number
   /** Live figures, such as the request rate. */
   readonly note?: string | undefined
 }
@@ -131,7 +149,9 @@ export interface ObjectCardOptions {
 export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
   const { t, density, display } = sheet
   const { object, tags = [] } = appearance
-  const { isBrief = false, showsKind = true, showsNamespace = true, note = "" } = options
+  const { isBrief = false, showsKind = true, showsNamespace = true, note = "", width = Infinity } = options
+  const isKindTooWide = textWidth(object.kind, density.body) + 2 * density.padX > width
+  const kind = (isKindTooWide && abbreviations.get(object.kind)) || object.kind
   const isMinimal = isBrief && !object.missing && density.level >= level.snug
   const isAskedFor = object.role === "service" && display.facts.some((fact) => fact === "ports" || fact === "labels")
   // A Service's ports and its selector each stay on one line where they can.
@@ -145,11 +165,12 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
     description: sentences(appearance.description, factSentences(sheet, object), note),
     rows: [
       row(
-        phrase(...tags, ...titleOf(sheet, object, { showsKind, showsNamespace }).spans),
+        phrase(...tags, ...titleOf(sheet, { ...object, kind }, { showsKind, showsNamespace }).spans),
         atEnd(statusOf(sheet, object.look, state)),
       ),
       factRow(sheet, object),
       ...gaugeRows(sheet, object),
+      ...loadRows(sheet, appearance),
       showsDetail
         ? row(
             phrase(revisionBadge(sheet, object.revision)),

@@ -2,15 +2,15 @@ import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { atEnd, badge, icon, phrase, present, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { textWidth } from "../layout/text-width.ts"
 import { rowWidth } from "../layout/typeset.ts"
 import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
+import { loadGauge } from "./load-gauge.ts"
 import { detailRow, factRow, factSentences, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
 
 const iconSizes = [22, 20, 16, 16, 16]
-/** A narrower card leaves out its icon. */
-const iconWidthMin = 200
+/** A narrower card leaves out its icon. A fact beside the name needs the room more. */
+const iconWidthsMin = { plain: 200, withFact: 280 }
 
 /** Splits "web-5d7f8c9b4f-x2k4q" into the workload's name, the part that may be left out, and the suffix. */
 function nameParts({ name, workload }: GraphObject): readonly [string, string, string] {
@@ -32,15 +32,24 @@ function namesOf({ density }: Sheet, { object, tags = [] }: Appearance): readonl
   )
 }
 
-/** What a sibling with wider letters in its suffix needs in addition. Leaving it free makes their cards alike. */
-function suffixAllowance({ density }: Sheet, object: GraphObject): number {
-  const [, hash, suffix] = nameParts(object)
-  return hash === "" ? 0 : Math.max(0, textWidth("-mmm00", density.body) - textWidth(suffix, density.body))
+const withWideDigits = (words: string): string => words.replaceAll(/\d/g, "4")
+
+/** The Pod with a wide suffix, address and node. Its siblings have the same, so a form that fits it makes them alike. */
+function modelOf(appearance: Appearance): Appearance {
+  const { object } = appearance
+  const [owner, hash, suffix] = nameParts(object)
+  const name = owner + hash + (/^-\w{5}$/.test(suffix) ? "-mm000" : withWideDigits(suffix))
+  const pod = object.pod && {
+    ...object.pod,
+    node: withWideDigits(object.pod.node),
+    ip: object.pod.ip.replace(/\d+\.\d+$/, "4.14"),
+  }
+  return { ...appearance, object: { ...object, name, ...(pod && { pod }) } }
 }
 
 /** The width of a Pod's card with its shortest name and the shape of its status on one line. */
 export function podWidthMin(sheet: Sheet, appearance: Appearance): number {
-  const shortest = row(namesOf(sheet, appearance).at(-1), statusOf(sheet, "ready", ""))
+  const shortest = row(namesOf(sheet, modelOf(appearance)).at(-1), statusOf(sheet, "ready", ""))
   return sheet.naturalWidth({ ...objectFrame(appearance), rows: [shortest] })
 }
 
@@ -68,7 +77,9 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
   const problem = showsProblem ? object.problem : undefined
   const frame = objectFrame({ ...appearance, object: { ...object, problem } })
   const lead = icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity")
-  const hasIcon = width >= iconWidthMin && (tags.length === 0 || density.level < level.tight)
+  const hasFactBeside = density.level >= level.tight && (display.facts.length > 0 || object.load !== undefined)
+  const hasIcon =
+    width >= iconWidthsMin[hasFactBeside ? "withFact" : "plain"] && (tags.length === 0 || density.level < level.tight)
   const card: Card = {
     ...frame,
     description: sentences(appearance.description, factSentences(sheet, object)),
@@ -89,53 +100,74 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
     rows: [
       ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
       isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
+      density.level < level.packed ? detailRow(sheet, factText(t, object.lastRestart), "plain") : [],
       problemRow(sheet, factText(t, problem)),
     ],
   }
 }
 
-/** The name, the status and the requested facts, on as few lines as the level of detail asks for. */
+/** The name, the status, the requested facts and the load, in the first form that fits. */
 function titleRows(sheet: Sheet, appearance: Appearance, room: number, showsNode: boolean): readonly Row[] {
+  const fits = (form: Form | undefined): boolean => form?.unbroken.every((each) => rowWidth(each) <= room) ?? true
+  const models = formsOf(sheet, modelOf(appearance), showsNode)
+  const form = formsOf(sheet, appearance, showsNode).find((each, i) => fits(models[i]) && fits(each))
+  return form ? [...form.unbroken, ...form.wrapping] : []
+}
+
+interface Form {
+  /** The first rows, each of which must fit on one line. */
+  readonly unbroken: readonly Row[]
+  readonly wrapping: readonly Row[]
+}
+
+/** The forms that the level of detail allows, best first. The last always fits. */
+function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): readonly Form[] {
   const { t, density } = sheet
-  const { object, tags = [] } = appearance
-  const { look, pod, revision } = object
+  const { object, colour, tags = [] } = appearance
+  const { look, pod, revision, load } = object
   const names = namesOf(sheet, appearance)
-  const allowance = suffixAllowance(sheet, object)
-  const fitting = (rows: readonly Row[]): Row | undefined =>
-    rows.find((each) => rowWidth(each) + allowance <= room) ?? rows.find((each) => rowWidth(each) <= room)
-  const withNames = (...rest: readonly (Phrase | false)[]): readonly Row[] =>
-    names.slice(0, 2).map((name) => row(name, ...rest))
+  const legibleNames = names.slice(0, 2)
   const state = statusOf(sheet, look, factText(t, object.status))
   const shape = atEnd(statusOf(sheet, look, ""))
   const restarts =
     pod !== undefined && pod.restarts > 0 && phrase(badge(t("pod>restarts", { count: pod.restarts }), "quiet"))
   const node = showsNode && phrase(text(pod?.node ? `· ${pod.node}` : "", "reference", density.small))
   const version = phrase(revision?.stage !== "current" && revisionBadge(sheet, revision))
-  const facts = factRow(sheet, object)
+  const gauge = load && loadGauge(sheet, load, colour)
+  const asked = factRow(sheet, object)
+  const facts = row(...asked, density.level < level.packed && gauge)
 
-  if (density.level >= level.tight) {
-    const isRoutine = look === "ready" || look === "unknown"
-    const withFacts = isRoutine && facts.length > 0 && fitting(withNames(...facts, restarts, version, shape))
-    if (withFacts) return [withFacts]
-    const complete = isRoutine
-      ? withNames(restarts, node, version, shape)
-      : withNames(restarts, node, version, atEnd(state))
-    const reduced = [...(isRoutine ? [] : withNames(atEnd(state))), ...withNames(shape)]
-    const line =
-      fitting(complete) ??
-      (density.level >= level.dense || (look !== "failed" && !restarts && !showsNode) ? fitting(reduced) : undefined)
-    if (line) return [line, facts]
-    if (density.level === level.packed) return [row(names.at(-1), shape), facts]
-  }
-  const name = fitting(withNames())
-  // A long name gets the whole first line.
-  if (!name)
-    return [
-      row(namesOf(sheet, { ...appearance, tags: [] }).at(-1)),
-      row(phrase(...tags), state, restarts, node, version),
-      facts,
-    ]
   const second = row(state, restarts, node, atEnd(version))
   const withKind = row(phrase(text(object.kind, "muted", density.small)), ...second)
-  return [name, rowWidth(withKind) <= room ? withKind : second, facts]
+  const twoLines = legibleNames.flatMap((name): readonly Form[] => [
+    { unbroken: [[name], withKind], wrapping: [facts] },
+    { unbroken: [[name]], wrapping: [second, facts] },
+  ])
+  const isRoutine = look === "ready" || look === "unknown"
+  // A long name continues on the second line.
+  const [owner, hash, suffix] = nameParts(object)
+  const ending = phrase(...tags, text(hash === "" ? suffix : `-…${suffix}`, "reference", density.body))
+  const wrapped: Form = {
+    unbroken: [],
+    wrapping: [
+      row(phrase(text(owner, "name", density.body))),
+      row(ending, isRoutine && suffix !== "" ? shape : state),
+      row(restarts, node, version),
+      facts,
+    ],
+  }
+  if (density.level < level.tight) return [...twoLines, wrapped]
+
+  const oneLine = (beside: Row, below: Row = facts): readonly Form[] =>
+    legibleNames.map((name) => ({ unbroken: [[name, ...beside]], wrapping: [below] }))
+  const mayReduce = density.level >= level.dense || (look !== "failed" && !restarts && !showsNode)
+  return [
+    ...(isRoutine && (asked.length > 0 || gauge) ? oneLine(row(...asked, gauge, restarts, version, shape), []) : []),
+    ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
+    ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
+    ...(mayReduce ? oneLine([shape]) : []),
+    ...(density.level === level.packed
+      ? [{ unbroken: [], wrapping: [row(names.at(-1), shape), facts] }]
+      : [...twoLines, wrapped]),
+  ]
 }

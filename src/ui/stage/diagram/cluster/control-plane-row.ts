@@ -202,12 +202,13 @@ function placePods(sheet: Sheet, facts: ClusterFacts, host: HostView, area: Area
   )
 }
 
-function machineHeading(sheet: Sheet, { nodes }: ClusterFacts, host: HostView, isAlone: boolean): Card {
+function machineHeading(sheet: Sheet, { nodes, graph }: ClusterFacts, host: HostView, isAlone: boolean): Card {
   const { t, density } = sheet
   const node = nodes.get(host.name)
   const taints = node?.taints.map(taintText).join(", ")
+  const nodeStatus = graph.terminating?.includes(`nodes/${host.name}`) ? "terminating" : (node?.status ?? "ready")
   const nodeProblem =
-    node && node.status !== "ready" ? t(statusMessage(node.status)) : node?.unschedulable && t("diagram>cordoned")
+    nodeStatus !== "ready" ? t(statusMessage(nodeStatus)) : node?.unschedulable && t("diagram>cordoned")
   const nodeState = nodeProblem && t("views>cluster>nodeState", { state: nodeProblem })
   const name = phrase(text(isAlone ? t("diagram>controlPlane") : host.name, "name", density.body))
   const note = isHealthy(host) && nodeState && phrase(text(nodeState, "problem", density.small))

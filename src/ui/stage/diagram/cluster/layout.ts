@@ -1,3 +1,4 @@
+import { callLinks } from "../call-links.ts"
 import { densities, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -7,7 +8,7 @@ import type { Size } from "../rect.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { withRole, type ClusterFacts } from "./facts.ts"
 import { withTags } from "./membership.ts"
-import { placeNodes, prefersStack, workersOf } from "./node-grid.ts"
+import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
 import { channelId, clusterWires } from "./routes.ts"
 import { placeServices } from "./service-row.ts"
 import { placeWorkloads } from "./workload-row.ts"
@@ -18,16 +19,27 @@ const stretchMax = 12
 const extraGapMax = 10
 /** The height of the band between the nodes and the Services, by level of detail. */
 const channels = [36, 28, 24, 18, 16]
+const callTrackHeight = 10
 /** What a node needs around the name of a Pod. */
 const nodeInset = 108
 const nameWidthRange = { min: 156, max: 220 }
+/** A node whose Pods have shortened names. */
+const shortNodeWidth = 224
+/** The width that a node needs for its padding and a Pod's name, by level of detail. */
+const nodeWidthsMin = [210, 180, 160, 0]
+
+function firstLevelOf(facts: ClusterFacts, { width }: Size): number {
+  const nodeWidth = width / nodeColumns(workersOf(facts), width)
+  return nodeWidthsMin.findIndex((min) => nodeWidth >= min)
+}
 
 /** The width at which the nodes show the names of their Pods whole. */
 function comfortableWidthOf(facts: ClusterFacts, pane: Size): number {
   const names = withRole(facts, "pod").map(({ object }) => textWidth(object.name, densities[0].body))
   const nodeWidth = nodeInset + Math.min(nameWidthRange.max, Math.max(nameWidthRange.min, ...names))
   const count = workersOf(facts).length
-  if (prefersStack(pane, count)) return 2 * nodeWidth
+  // A row of nodes would leave most of a high pane empty, so there larger text is worth a shortened name.
+  if (count <= 3 && pane.height > 0.55 * pane.width) return count === 3 ? 3 * shortNodeWidth : 2 * nodeWidth
   return count <= 2 ? 3 * (nodeInset + nameWidthRange.min) : nodeWidth * (count === 4 ? 4 : 3)
 }
 
@@ -41,7 +53,8 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   return {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : "cards",
-    firstLevel: overview ? level.tight : level.spacious,
+    firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
+    links: (t, rects) => callLinks(t, facts, rects),
     load:
       graph.objects.length + 2 * problems + unready + hosts.length + taints + Number(facts.etcd?.state !== "healthy"),
     draw: (sheet) => drawCluster(sheet, sheet.shows("services") ? tagged : facts),
@@ -72,7 +85,9 @@ function placeRows(sheet: Sheet, facts: ClusterFacts, extraGap: number): Size {
   // The place that is kept free for the tray has a counterweight below, so that the cards look centred.
   const counterweight = sheet.hold("counterweight", sheet.boxes.length === 0 ? y - margin : 0)
   const servicesHeight = sheet.measure((scratch) => placeServices(scratch, facts, { ...area, y: 0 }))
-  const channel = servicesHeight > 0 && sheet.shows("nodes") ? (channels[density.level] ?? 0) + extraGap : 0
+  const hasCalls = (facts.graph.calls?.length ?? 0) > 0 && density.level < level.packed
+  const callTrack = sheet.hold("call track", hasCalls ? callTrackHeight : 0)
+  const channel = servicesHeight > 0 && sheet.shows("nodes") ? (channels[density.level] ?? 0) + extraGap + callTrack : 0
   const below = channel + servicesHeight + margin
 
   // The Services stay at the bottom, and the nodes take up what the rows above and below them gain or lose.

@@ -1,20 +1,22 @@
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { isHealthy, machineMarks } from "../cards/machine-cards.ts"
-import { nodeFooter, nodeHeading, nodeMeters, type Worker } from "../cards/node-cards.ts"
+import { nodeFooter, nodeHeading, type Worker } from "../cards/node-cards.ts"
 import { podCard, podHeight, podWidthMin } from "../cards/pod-card.ts"
 import { columnsOf, slots, type Area } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import type { Rect, Size } from "../rect.ts"
+import type { Rect } from "../rect.ts"
 import { isNamed } from "../named.ts"
 import { podsOn, type ClusterFacts } from "./facts.ts"
 import { hasTags, podServices } from "./membership.ts"
+import { meterCard, metersOf, type Meter } from "./meters.ts"
 import { podAreaId } from "./routes.ts"
 
-/** Nodes keep their arrangement at every level of detail. */
-const widthsMin = { inHighPane: 240, inLowPane: 170 }
+/** Three nodes still stand in a row beside a lesson's editor. More than three wrap sooner. Each includes a gap. */
+const widthsMin = { ofFew: 136, ofMany: 186 }
+const fewMax = 3
 /** By level of detail. */
 const paddings = [12, 10, 8, 7, 6]
 const sectionGaps = [10, 8, 6, 5, 5]
@@ -34,6 +36,7 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
       node: nodes.get(host.name),
       allocation: graph.allocation[host.name],
       images: graph.images?.[host.name],
+      isTerminating: graph.terminating?.includes(`nodes/${host.name}`),
       isFirstOfZone: zones.size < zones.add(host.zone).size,
     }))
   for (const name of graph.removedMachines ?? []) {
@@ -57,30 +60,59 @@ function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
   return hasTags(facts) ? 14 : podServices(facts).length > 1 ? 28 : 22
 }
 
-/** A few nodes fill a pane that is about as high as wide better from top to bottom. */
-export const prefersStack = ({ width, height }: Size, count: number): boolean => count <= 3 && height > 0.8 * width
+/** How many nodes stand in a row. Neither the pane's height nor the level of detail changes it. */
+export function nodeColumns(workers: readonly Worker[], paneWidth: number): number {
+  const longestName = Math.max(0, ...workers.map(({ host }) => textWidth(host.name, textSizeMin, "bold")))
+  const widthMin = Math.max(
+    workers.length <= fewMax ? widthsMin.ofFew : widthsMin.ofMany,
+    Math.min(216, longestName + 76),
+  )
+  return columnsOf(workers.length, Math.floor(paneWidth / widthMin))
+}
+
+/** What all nodes have in common, so that they and their Pods look alike. */
+interface NodeStyle {
+  readonly gutter: number
+  readonly meters: readonly Meter[]
+  readonly podColumns: number
+}
+
+function podColumnsOf(sheet: Sheet, facts: ClusterFacts, nodes: readonly string[], width: number): number {
+  const name = `pod columns in ${width}`
+  const before = sheet.recall(name)
+  if (before !== undefined) return sheet.remember(name, before)
+  const { level: current } = sheet.density
+  const byNode = nodes.map((node) => podsOn(facts, node))
+  const most = Math.max(1, ...byNode.map(({ length }) => length))
+  const needs = byNode
+    .flat()
+    .map((pod) => podWidthMin(sheet, pod))
+    .toSorted((a, b) => a - b)
+  const typical = Math.max(
+    podWidths[current] ?? 0,
+    needs[Math.floor(needs.length / 2)] ?? 0,
+    sheet.display.facts.length > 0 || most <= 2 ? 160 : 0,
+  )
+  const fitting = Math.max(1, Math.floor((width + podColumnGap) / (typical + podColumnGap)))
+  return sheet.remember(name, current >= level.dense ? Math.min(fitting, most) : fitting)
+}
 
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
 export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): number {
   const { gap } = sheet.density
   const workers = workersOf(facts)
   const gutter = gutterOf(sheet, facts)
-  const longestName = Math.max(0, ...workers.map(({ host }) => textWidth(host.name, sheet.density.body, "bold")))
-  const isHigh = prefersStack(sheet.pane, workers.length)
-  const widthMin = Math.max(
-    isHigh ? widthsMin.inHighPane : widthsMin.inLowPane,
-    gutter + 96,
-    Math.min(200, longestName + 60),
-  )
-  const columnsMax = Math.max(1, Math.floor((area.width + gap) / (widthMin + gap)))
-  const columns = columnsOf(workers.length, columnsMax)
+  const columns = nodeColumns(workers, area.width + 2 * sheet.density.margin)
   const rowCount = Math.ceil(workers.length / columns)
   const width = Math.floor((area.width + gap) / columns - gap)
+  const names = workers.map(({ host }) => host.name)
+  const podColumns = podColumnsOf(sheet, facts, names, width - gutter - (paddings[sheet.density.level] ?? 0))
+  const style = { gutter, podColumns, meters: metersOf(sheet, facts, names) }
   const rows = Array.from({ length: rowCount }, (_, i) => workers.slice(i * columns, (i + 1) * columns))
   const needs = rows.map((cells) =>
     Math.max(
       ...cells.map((worker) =>
-        sheet.measure((scratch) => placeNode(scratch, facts, worker, { x: 0, y: 0, width, height: 0 }, gutter)),
+        sheet.measure((scratch) => placeNode(scratch, facts, worker, { x: 0, y: 0, width, height: 0 }, style)),
       ),
     ),
   )
@@ -89,7 +121,7 @@ export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): numbe
   for (const [index, cells] of rows.entries()) {
     const height = heights[index] ?? 0
     for (const [i, worker] of cells.entries())
-      placeNode(sheet, facts, worker, { x: area.x + i * (width + gap), y, width, height }, gutter)
+      placeNode(sheet, facts, worker, { x: area.x + i * (width + gap), y, width, height }, style)
     y += height + gap
   }
   return Math.max(0, y - gap - area.y)
@@ -109,7 +141,8 @@ function rowHeights(sheet: Sheet, needs: readonly number[], available: number): 
 }
 
 /** Places one node in `rect`. Returns the height that it needs. */
-function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect, gutter: number): number {
+function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect, style: NodeStyle): number {
+  const { gutter, podColumns } = style
   const { t, density } = sheet
   const { host, node } = worker
   const [padding = 0, gap = 0] = [paddings[density.level], sectionGaps[density.level]]
@@ -118,9 +151,9 @@ function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect
   const head = inner.width < 170 ? { x: rect.x + padding, width: rect.width - padding - 2 } : inner
   let y = rect.y + padding
   y += sheet.place(nodeHeading(sheet, worker, head.width), { ...head, y }, host.name).height + gap
-  const meters = nodeMeters(sheet, worker, inner.width)
+  const meters = meterCard(sheet, facts, host.name, style.meters, inner.width)
   if (meters) y += sheet.place(meters, { ...inner, y }, host.name).height + gap
-  const pods = placePods(sheet, facts, worker, { ...inner, y })
+  const pods = placePods(sheet, facts, worker, { ...inner, y }, podColumns)
   const footer = nodeFooter(sheet, worker, staleNote(sheet, facts, host.name))
   const footerHeight = sheet.heightOf(footer, inner.width)
   const below = padding + (footerHeight > 0 ? footerHeight + gap : 0)
@@ -159,19 +192,15 @@ interface PlacedPods {
   readonly heightWithReserve: number
 }
 
-function placePods(sheet: Sheet, facts: ClusterFacts, { host: { name }, isRemoved }: Worker, area: Area): PlacedPods {
+function placePods(
+  sheet: Sheet,
+  facts: ClusterFacts,
+  { host: { name }, isRemoved }: Worker,
+  area: Area,
+  count: number,
+): PlacedPods {
   const { level: current, cardGap } = sheet.density
   const pods = podsOn(facts, name)
-  const needs = pods.map((pod) => podWidthMin(sheet, pod)).toSorted((a, b) => a - b)
-  const typical = Math.max(
-    podWidths[current] ?? 0,
-    needs[Math.floor(needs.length / 2)] ?? 0,
-    sheet.display.facts.length > 0 || pods.length <= 2 ? 160 : 0,
-  )
-  const fitting = Math.max(1, Math.floor((area.width + podColumnGap) / (typical + podColumnGap)))
-  const preferred = current >= level.dense ? Math.min(fitting, Math.max(1, pods.length)) : fitting
-  const columnsName = `${name} columns in ${area.width}`
-  const count = sheet.remember(columnsName, sheet.recall(columnsName) ?? preferred)
   const narrow = Math.floor((area.width + podColumnGap) / count - podColumnGap)
   const items = pods.map((pod) => {
     const showsProblem = !isRemoved && !isUnreachable(pod.object)

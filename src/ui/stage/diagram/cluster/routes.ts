@@ -1,6 +1,6 @@
 import type { GraphEdge, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { across, type Wire } from "../layout/wire.ts"
+import { across, alongLeft, arrowLength, type Wire } from "../layout/wire.ts"
 import { isNamed } from "../named.ts"
 import { centre, overlaps, type Point, type Rect } from "../rect.ts"
 import type { ClusterFacts } from "./facts.ts"
@@ -12,8 +12,6 @@ import { hasTags } from "./membership.ts"
 /** The box of the empty band between the nodes and the Services. */
 export const channelId = "channel"
 
-/** Space for the arrowhead between the innermost lane and a Pod. */
-const arrowLength = 9
 const laneGap = 7
 
 /** Edges from a Service to a Pod that is on a node. */
@@ -121,16 +119,7 @@ function toPod(pod: Rect, laneX: number, podsLeft: number): readonly Point[] {
 /** Straight across if no card is in the way, else underneath the cards in between. */
 function entryRoute(from: Rect, to: Rect, cards: readonly Rect[]): readonly Point[] {
   const right = from.x + from.width
-  if (to.x < right) {
-    // Cards in one column are joined at their left.
-    const [x, startY, endY] = [Math.min(from.x, to.x) - arrowLength, centre(from).y, centre(to).y]
-    return [
-      { x: from.x, y: startY },
-      { x, y: startY },
-      { x, y: endY },
-      { x: to.x, y: endY },
-    ]
-  }
+  if (to.x < right) return alongLeft(from, to)
   const between = { x: right + 2, y: to.y + 2, width: to.x - right - 4, height: to.height - 4 }
   const obstacles = cards.filter((card) => overlaps(card, between))
   if (obstacles.length === 0) return across(from, to)

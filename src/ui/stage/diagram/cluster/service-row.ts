@@ -85,9 +85,9 @@ function placeServiceCards(sheet: Sheet, facts: ClusterFacts, area: Area): numbe
   const { t, density } = sheet
   const { requests, etcd, graph } = facts
   const routed = new Set(graph.edges.filter(({ type }) => type === "routes").map(({ to }) => to))
-  // Services with traffic or a route stand next to the users, and the API server's own Service last.
-  const rank = ({ object: { key } }: Appearance): number =>
-    requests.byService.has(key) || routed.has(key) ? 0 : key === apiServerService ? 2 : 1
+  // Services that users can reach stand next to the users, and the API server's own Service last.
+  const rank = ({ object: { key, isExposed } }: Appearance): number =>
+    isExposed || requests.byService.has(key) || routed.has(key) ? 0 : key === apiServerService ? 2 : 1
   const all = withRole(facts, "service").toSorted((a, b) => rank(a) - rank(b))
   const hasRoomForBuiltIn = all.length === 1 && density.level <= level.tight && !sheet.isPicked("services")
   const showsBuiltIn = hasRoomForBuiltIn || isNamed(facts.named, apiServerService)

@@ -7,10 +7,12 @@ import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { sentences } from "../scene.ts"
 
-const entriesShown = 5
+/** With less of the pane than this, a member shows fewer entries of its log, and no sentence about them. */
+const memberWidthMin = 240
 
 interface Raft {
   readonly members: readonly RaftMemberView[]
+  readonly size: number
   readonly quorum: number
   readonly isRegistered: boolean
 }
@@ -29,6 +31,8 @@ export function etcdMemberCard(sheet: Sheet, host: HostView, process: ProcessVie
       ? t("views>raft>votedFor", { name: votedFor })
       : t("views>raft>noVote")
   const log = t("views>raft>log", { lastIndex, commitIndex })
+  const isNarrow = sheet.pane.width / raft.size < memberWidthMin
+  const entriesShown = isNarrow ? 2 : 5
   // All members show the same range of the log, so that one that lags has gaps.
   const end = Math.max(
     entriesShown,
@@ -55,7 +59,7 @@ export function etcdMemberCard(sheet: Sheet, host: HostView, process: ProcessVie
             detailRow(sheet, isSplit ? t("views>raft>cluster", { cluster }) : ""),
             detailRow(sheet, vote),
             [{ spans: entries, align: "fill" }],
-            detailRow(sheet, log),
+            detailRow(sheet, isNarrow ? "" : log),
           ],
   }
 }

@@ -14,6 +14,7 @@ import { phrase, present, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { arrowLength } from "../layout/wire.ts"
 import { etcdMemberCard, etcdSummary } from "./etcd-cards.ts"
 import { controlPlaneWires } from "./routes.ts"
 
@@ -24,8 +25,9 @@ export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "l
   readonly registered: ReadonlySet<string>
 }
 
-const machineWidth = { min: 272, max: 480 }
-const machineGap = 24
+/** A machine that is not `wide` has its components below each other. */
+const machineWidth = { min: 128, wide: 272, max: 480 }
+const machineGaps = { narrow: 8, wide: 24 }
 /** Room for an arrow between two components. */
 const arrowGap = 18
 const controllers = ["kube-controller-manager", "kube-scheduler", "cloud-controller-manager"]
@@ -34,6 +36,7 @@ const controllers = ["kube-controller-manager", "kube-scheduler", "cloud-control
 export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
   comfortableWidth: () => 100 + 340 * Math.max(1, facts.etcd.size),
+  firstLevel: ({ width }) => (width < facts.etcd.size * machineWidth.wide ? level.dense : level.spacious),
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 
@@ -44,6 +47,8 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   const withRole = (role: HostView["role"]): readonly HostView[] => hosts.filter((host) => host.role === role)
   const rows = [withRole("control-plane"), withRole("etcd")].filter((machines) => machines.length > 0)
   const count = Math.max(1, ...rows.map((machines) => machines.length))
+  const isWide = pane.width >= count * (machineWidth.wide + machineGaps.wide)
+  const machineGap = machineGaps[isWide ? "wide" : "narrow"]
   const fitting = (pane.width - 2 * margin + machineGap) / count - machineGap
   const cell = Math.floor(Math.min(machineWidth.max, Math.max(machineWidth.min, fitting)))
   const area = { x: margin, width: count * (cell + machineGap) - machineGap }
@@ -88,10 +93,16 @@ function placeExternals(sheet: Sheet, hosts: readonly HostView[], area: Area): n
 function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, area: Area): number {
   const { t, density } = sheet
   const padding = density.level < level.tight ? 10 : 6
-  const inner = { x: area.x + padding, width: area.width - 2 * padding }
+  const isStacked = area.width < machineWidth.wide
+  const left = isStacked ? arrowLength + 3 : padding
+  const inner = { x: area.x + left, width: area.width - left - padding }
   const apiServerWidth = Math.max(density.level < level.tight ? 112 : 92, Math.floor(inner.width * 0.32))
   const widthOf = (name: string): number =>
-    name === "etcd" ? inner.width : name === "kube-apiserver" ? apiServerWidth : inner.width - apiServerWidth - arrowGap
+    isStacked || name === "etcd"
+      ? inner.width
+      : name === "kube-apiserver"
+        ? apiServerWidth
+        : inner.width - apiServerWidth - arrowGap
   const heightOf = (name: string): number => {
     const heights = facts.hosts.flatMap((each) =>
       each.processes
@@ -109,13 +120,15 @@ function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, ar
 
   const rows = [row(phrase(text(host.name, "name", density.body)), machineFault(sheet, host))]
   const heading: Card = { id: host.name, frame: "none", description: describeControlPlane(t, host), rows }
+  const headingArea = isStacked ? { x: area.x + padding, width: area.width - padding } : inner
   const top =
-    area.y + padding + sheet.place(heading, { ...inner, y: area.y + padding, height: 18 }, host.name).height + 4
+    area.y + padding + sheet.place(heading, { ...headingArea, y: area.y + padding, height: 18 }, host.name).height + 4
   let bottom = top - density.cardGap
   for (const process of named(...controllers))
     bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)
   for (const process of named("kube-apiserver"))
-    bottom = top + place(process, inner.x + inner.width - apiServerWidth, top, bottom - top)
+    if (isStacked) bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)
+    else bottom = top + place(process, inner.x + inner.width - apiServerWidth, top, bottom - top)
   const etcdTop = bottom > top ? bottom + 16 : top
   for (const process of named("etcd")) bottom = etcdTop + place(process, inner.x, etcdTop)
   return Math.max(top, bottom) + padding - area.y
@@ -130,7 +143,7 @@ function cardOf(
   const { t } = sheet
   const isRegistered = registered.has(host.name)
   if (process.name === "etcd")
-    return etcdMemberCard(sheet, host, process, { members, quorum: etcd.quorum, isRegistered })
+    return etcdMemberCard(sheet, host, process, { members, size: etcd.size, quorum: etcd.quorum, isRegistered })
   if (process.lease === undefined)
     return componentCard(sheet, host, process, { note: t("process>running"), isRegistered })
   const lease = leases.find(({ name, expired, holder }) => name === process.name && !expired && holder !== "")

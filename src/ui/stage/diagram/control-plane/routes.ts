@@ -2,7 +2,7 @@ import type { RaftMemberView } from "../../../../worker/protocol/diagram.ts"
 import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import { processCondition } from "../process-status.ts"
 import { centre, type Point, type Rect } from "../rect.ts"
-import { across, type Wire } from "../layout/wire.ts"
+import { across, alongLeft, type Wire } from "../layout/wire.ts"
 
 type Route = (from: Rect, to: Rect) => readonly Point[]
 
@@ -24,6 +24,15 @@ const belowSource =
       { x: endX, y: to.y > y ? to.y : to.y + to.height },
     ]
   }
+
+const withinMachine: Route = (from, to) => (from.x === to.x ? alongLeft(from, to) : across(from, to))
+
+/** Passes the components that stand above the target, at their right. */
+const pastStack: Route = (from, to) => {
+  const [right, y] = [to.x + to.width, centre(to).y]
+  const lane = { x: right + 10, y, width: 0, height: 0 }
+  return [...belowSource(9)(from, lane), { x: right, y }]
+}
 
 /** Replication passes underneath a member that stands in between. */
 const toFollower: Route = (from, to) =>
@@ -59,7 +68,9 @@ export function controlPlaneWires(
   const laptop = hosts.find(({ role }) => role === "laptop")?.name ?? ""
   const balancer = hosts.find(({ role }) => role === "load-balancer")
   const toApiServer = ({ name, address }: HostView): Wire[] => {
-    const wires = wire(balancer?.name ?? laptop, `${name}/kube-apiserver`, belowSource(9))
+    const apiServer = `${name}/kube-apiserver`
+    const isStacked = boxes.get(apiServer)?.x === boxes.get(`${name}/kube-scheduler`)?.x
+    const wires = wire(balancer?.name ?? laptop, apiServer, isStacked ? pastStack : belowSource(9))
     const isInRotation = balancer?.haproxy?.servers.some(
       (server) => server.address === address && (server.state === "up" || server.state === "unchecked"),
     )
@@ -80,9 +91,9 @@ export function controlPlaneWires(
     const { name } = host
     return [
       ...toApiServer(host),
-      ...wire(`${name}/kube-controller-manager`, `${name}/kube-apiserver`, across),
-      ...wire(`${name}/kube-scheduler`, `${name}/kube-apiserver`, across),
-      ...wire(`${name}/cloud-controller-manager`, `${name}/kube-apiserver`, across),
+      ...wire(`${name}/kube-controller-manager`, `${name}/kube-apiserver`, withinMachine),
+      ...wire(`${name}/kube-scheduler`, `${name}/kube-apiserver`, withinMachine),
+      ...wire(`${name}/cloud-controller-manager`, `${name}/kube-apiserver`, withinMachine),
       ...toEtcd(host),
       ...leaders
         .filter(({ host: leader, cluster }) => leader !== name && cluster === (clusterOf(name) ?? cluster))

@@ -32,7 +32,7 @@ import { networkSubject } from "../network/layout.ts"
 import { capacityOf } from "../overview/grid.ts"
 import { gridOf } from "../overview/layout.ts"
 import { podSubject } from "../pod/layout.ts"
-import { overlaps, type Rect, type Size } from "../rect.ts"
+import { overlaps, segmentsOf, type Rect, type Size } from "../rect.ts"
 import type { Requests } from "../requests.ts"
 import type { Span } from "./content.ts"
 import { level } from "./density.ts"
@@ -46,12 +46,15 @@ initMessages(en)
 const laptop = { width: 928, height: 590 }
 const aboveTerminal = { width: 928, height: 355 }
 const besideSite = { width: 586, height: 590 }
+const besideEditor = { width: 440, height: 590 }
 const desktop = { width: 1380, height: 680 }
 /** What the page leaves to the diagram. */
 const panes: Readonly<Record<string, Size>> = {
   "1366×700 above the terminal": aboveTerminal,
   "1366×700 beside the site": besideSite,
   "1366×700 with both": { width: 586, height: 367 },
+  "1366×700 beside the editor": besideEditor,
+  "1366×700 with the editor and the terminal": { ...besideEditor, height: 340 },
   "1920×1080": desktop,
   "a small embed": { width: 700, height: 190 },
   phone: { width: 390, height: 330 },
@@ -341,7 +344,7 @@ test("a small cluster grows with its pane", () => {
   const zoomIn = (pane: Size): number =>
     layOut(clusterSubject(factsOf(3, [web])), undefined, { t, display: nodesOnly, pane }).zoom
   const desktopBesideSite = { width: 880, height: 970 }
-  expect([besideSite, laptop, desktop, desktopBesideSite].map(zoomIn)).toEqual([1, 1.15, 1.5, 1.5])
+  expect([besideSite, laptop, desktop, desktopBesideSite].map(zoomIn)).toEqual([1, 1.3, 1.5, 1.3])
 })
 
 test.each(Object.entries(panes))("three nodes stand in one row or one column at %s", (_, pane) => {
@@ -354,6 +357,59 @@ function withObjects(facts: ClusterFacts, change: (object: GraphObject) => Graph
   const graph = { ...facts.graph, objects: facts.graph.objects.map(change) }
   return { ...facts, graph, appearances: appearancesOf(t, graph) }
 }
+
+test.each([2, 3])("%i nodes stand in one row beside every tool of a lesson", (count) => {
+  for (const pane of [laptop, aboveTerminal, besideSite, besideEditor]) {
+    const { rects } = layOut(clusterSubject(factsOf(count, [web])), undefined, { t, display: displayOf(), pane })
+    expect(rects.get(`node-${count}`)?.y).toBe(rects.get("node-1")?.y)
+  }
+})
+
+test("siblings have cards of one size, however wide the letters of their names are", () => {
+  const suffixes: Readonly<Record<string, string>> = { x2k10: "ljlft", x2k11: "mw4q8" }
+  const facts = withObjects(factsOf(3, [{ ...web, name: "report", pods: [0, 1, 1, 1, 2] }]), (object) => ({
+    ...object,
+    name: object.name.replace(/x2k1\d/, (suffix) => suffixes[suffix] ?? suffix),
+  }))
+  for (let width = 440; width < 1200; width += 20) {
+    const { boxes } = layOut(clusterSubject(facts), undefined, { t, display: nodesOnly, pane: { width, height: 300 } })
+    const sizes = boxes.filter(({ id }) => id.startsWith("pods/")).map(({ rect }) => `${rect.width}×${rect.height}`)
+    expect(new Set(sizes).size, `at ${width}`).toBe(1)
+  }
+})
+
+test.each(Object.entries(panes))("a workload's calls are one line that crosses no card at %s", (_, pane) => {
+  const plain = factsOf(
+    3,
+    ["web", "db", "api"].map((name) => ({ ...web, name })),
+  )
+  const calls = [10, 11].map((n) => ({
+    from: `pods/default/web-5d7f8c9b4f-x2k${n}`,
+    to: "services/default/api",
+    isFailing: n === 10,
+  }))
+  const facts = { ...plain, graph: { ...plain.graph, calls }, isSampled: false }
+  for (const subject of [clusterSubject(facts), applicationSubject(facts)]) {
+    const { wires, boxes, width } = layOut(subject, undefined, { t, display: displayOf(), pane })
+    const lines = wires.filter(({ isCall }) => isCall)
+    const segments = lines.flatMap(({ points }) => segmentsOf(points))
+    expect(lines).toMatchObject([{ state: "broken" }])
+    expect(boxes.filter(({ object, rect }) => object && segments.some((each) => overlaps(each, rect)))).toEqual([])
+    expect(width).toBeLessThanOrEqual(pane.width)
+  }
+})
+
+test("a node's meter has a block for each Pod, and the outline of one that does not fit", () => {
+  const facts = withObjects(factsOf(1, [{ ...web, pods: [0, 9] }]), (object) =>
+    object.pod?.node === ""
+      ? { ...object, requested: { cpu: 3.75, memory: 0 }, problem: { say: "noNodeFits", about: { reasons: "" } } }
+      : { ...object, requested: { cpu: 0.375, memory: 0 } },
+  )
+  const { boxes } = layOut(clusterSubject(facts), undefined, { t, display: displayOf(), pane: laptop })
+  expect(boxes.flatMap(spansOf).filter(({ type }) => type === "bar")).toMatchObject([
+    { capacity: 4, parts: [{ amount: 0.125 }, { amount: 0.375 }, { amount: 3.75, isRefused: true }] },
+  ])
+})
 
 describe("five Deployments, five Services and a dead node above the terminal", () => {
   const names = ["frontend", "catalog", "checkout", "cache", "postgres"]

@@ -37,6 +37,7 @@ export interface TextSpan {
   readonly rest?: string | undefined
   readonly tone: Tone
   readonly size: number
+  readonly widthMin?: number
   /** Draws etcd's current revision in place of the text's number, so that a write needs no new layout. */
   readonly showsRevision?: boolean
 }
@@ -57,6 +58,28 @@ export interface TagSpan {
   readonly isActive: boolean
 }
 
+export interface BarPart {
+  readonly amount: number
+  /** Without one, the part is grey. */
+  readonly colour?: string | undefined
+  /** Drawn as an outline: it was asked for, and does not fit. */
+  readonly isRefused?: boolean
+}
+
+/** Amounts side by side on a track. It takes the spare width of its phrase. */
+export interface BarSpan {
+  readonly type: "bar"
+  readonly parts: readonly BarPart[]
+  /** The amount that its whole width stands for. */
+  readonly scale: number
+  /** Where the track ends, if before `scale`. */
+  readonly capacity?: number
+  /** Where a line crosses the track. */
+  readonly mark?: number | undefined
+  /** The same in words. */
+  readonly hint: string
+}
+
 export type Span =
   | TagSpan
   | TextSpan
@@ -68,8 +91,7 @@ export type Span =
       readonly tone: "identity" | "muted" | "problem"
     }
   | { readonly type: "status"; readonly look: Look }
-  /** Takes the spare width of its phrase. */
-  | { readonly type: "bar"; readonly percent: number; readonly hint: string }
+  | BarSpan
   /** These three follow the clock by themselves, so that time passes without a new layout. */
   | { readonly type: "ring"; readonly node: string; readonly size: number }
   | { readonly type: "heartbeat"; readonly node: string; readonly width: number; readonly size: number }

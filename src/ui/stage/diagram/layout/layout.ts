@@ -2,6 +2,7 @@ import type { Text } from "../../../../messages/format.ts"
 import type { Display } from "../direction.ts"
 import type { Rect, Size } from "../rect.ts"
 import { densities, level, scales, type Scale } from "./density.ts"
+import { routeLinks, type Link } from "./router.ts"
 import { groupId, Sheet, type Box, type Memory } from "./sheet.ts"
 import type { Wire } from "./wire.ts"
 
@@ -19,7 +20,9 @@ export interface Subject {
   /** The previous layout is kept only while this stays the same. */
   readonly key?: string
   /** The most detail that the view has, if not all. */
-  readonly firstLevel?: number
+  readonly firstLevel?: (pane: Size) => number
+  /** Wires that have no lane of their own. They are routed around the cards once those have their places. */
+  readonly links?: (t: Text, rects: ReadonlyMap<string, Rect>) => readonly Link[]
   /** The view is enlarged only while it keeps this width. */
   readonly comfortableWidth: (pane: Size) => number
 }
@@ -53,8 +56,16 @@ const noMemory: Memory = new Map()
  * does not, the view drops detail; if it never does, it is larger than its pane and the user pans.
  */
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
+  const layout = placeBoxes(subject, previous, viewport)
+  const links = subject.links?.(viewport.t, layout.rects) ?? []
+  if (links.length === 0) return layout
+  return { ...layout, wires: [...layout.wires, ...routeLinks(links, layout)] }
+}
+
+function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
   const { pane, display } = viewport
-  const { load, firstLevel = level.spacious } = subject
+  const { load } = subject
+  const firstLevel = subject.firstLevel?.(pane) ?? level.spacious
   const comfortableWidth = subject.comfortableWidth(pane)
   const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
   const attempt = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {

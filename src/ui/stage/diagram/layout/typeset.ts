@@ -23,9 +23,10 @@ const linesMaxOf = (spans: readonly Span[]): number =>
 export function spanWidth(span: Span): number {
   switch (span.type) {
     case "text":
-      return (
+      return Math.max(
+        span.widthMin ?? 0,
         textWidth(span.text, span.size, heavyTones.has(span.tone) ? "bold" : "regular") +
-        textWidth(span.rest ?? "", span.size)
+          textWidth(span.rest ?? "", span.size),
       )
     case "badge":
       return (
@@ -41,7 +42,7 @@ export function spanWidth(span: Span): number {
     case "status":
       return statusSize
     case "bar":
-      return 14
+      return 28
     case "add-node":
       // It lies over the text before it, and takes no space.
       return -spanGap

@@ -12,6 +12,10 @@ export interface Wire {
   readonly state: GraphEdge["state"]
   readonly colour?: string | undefined
   readonly label?: string | undefined
+  /** The centre of the label, if not above the first segment. */
+  readonly labelAt?: Point | undefined
+  /** A call starts at a ring, which sets it apart from the references between objects. */
+  readonly isCall?: boolean
   /** One of too many to follow by eye. It is drawn only while one of its ends is in focus. */
   readonly isOnDemand?: boolean
   /** Whether requests went this way in the last seconds. */
@@ -19,6 +23,8 @@ export interface Wire {
 }
 
 export const labelSize = 12
+/** The space that an arrowhead needs after a corner. */
+export const arrowLength = 9
 const cornerRadius = 6
 
 /** The ends of a wire between the facing sides of two boxes; level where the boxes overlap enough, unless it is one of a fan. */
@@ -30,6 +36,17 @@ export function across(from: Rect, to: Rect, isFan = false): readonly Point[] {
   return [
     { x: startX, y: level ?? centre(from).y },
     { x: endX, y: level ?? centre(to).y },
+  ]
+}
+
+/** The route between two cards of one column, at their left. */
+export function alongLeft(from: Rect, to: Rect): readonly Point[] {
+  const [x, startY, endY] = [Math.min(from.x, to.x) - arrowLength, centre(from).y, centre(to).y]
+  return [
+    { x: from.x, y: startY },
+    { x, y: startY },
+    { x, y: endY },
+    { x: to.x, y: endY },
   ]
 }
 

@@ -50,6 +50,7 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
   const { name, type, image, look, state, problem, restarts, ports, requests, limits, mounts } = container
   const kind = t(`views>container>${type}>name`)
   const status = restarts > 0 ? `${state} · ${t("pod>restarts", { count: restarts })}` : state
+  const lastRestart = problem ? "" : factText(t, container.lastRestart)
   const facts = present(
     image,
     ...ports,
@@ -81,6 +82,7 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
     selects: pod,
     description: sentences(
       `${kind} ${name}: ${status}`,
+      lastRestart,
       facts,
       ...probes.map(({ words }) => words),
       ...mounts.map((mount) => `${mountText(mount)}: ${mount.volume}`),
@@ -93,6 +95,7 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
       ),
       density.level < level.tight ? detailRow(sheet, t(`views>container>${type}>hint`)) : [],
       ...Array.from({ length: Math.max(left.length, right.length) }, (_, i) => row(left[i], right[i])),
+      detailRow(sheet, lastRestart, "plain"),
       problemRow(sheet, factText(t, problem)),
     ],
   }

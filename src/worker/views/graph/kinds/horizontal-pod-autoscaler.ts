@@ -1,26 +1,34 @@
 import type { IHorizontalPodAutoscaler } from "kubernetes-models/autoscaling/v2"
 import type { Served } from "../../../../core/api/meta.ts"
+import type { Load } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 import { conditionMessage } from "../replicas.ts"
 
 const lastClause = (message: string): string => message.replace(/^.*: /, "").replace(/ of Pod .*/, "")
 
+/** Of its utilization metrics, the one that asks for the most replicas, because that one decides. */
+function loadOf({ spec, status }: Served<IHorizontalPodAutoscaler>): Load | undefined {
+  const loads = (spec?.metrics ?? []).flatMap(({ resource: metric }): Load | [] => {
+    const [resource, target] = [metric?.name, metric?.target.averageUtilization]
+    if (target === undefined || (resource !== "cpu" && resource !== "memory")) return []
+    const current = status?.currentMetrics?.find((each) => each.resource?.name === resource)?.resource?.current
+    return { resource, percent: current?.averageUtilization, target }
+  })
+  const ratioOf = ({ percent = 0, target = 1 }: Load): number => percent / target
+  return loads.toSorted((a, b) => ratioOf(b) - ratioOf(a))[0]
+}
+
 export const horizontalPodAutoscaler: GraphKind<Served<IHorizontalPodAutoscaler>> = {
   kind: "HorizontalPodAutoscaler",
   plural: "horizontalpodautoscalers",
   role: "attachment",
-  describe({ metadata, spec, status }) {
+  describe(autoscaler) {
+    const { metadata, spec, status } = autoscaler
     if (!spec) return undefined
     const { kind, name } = spec.scaleTargetRef
-    const target = spec.metrics?.[0]?.resource
-    const current = status?.currentMetrics?.find((metric) => metric.resource?.name === target?.name)?.resource?.current
-    const [used, desired] = [current?.averageUtilization, target?.target.averageUtilization]
     const inactive = conditionMessage(status?.conditions, "ScalingActive", "False")
     return {
-      detail:
-        target && used !== undefined && desired !== undefined
-          ? { say: "utilization", about: { resource: target.name, used, desired } }
-          : undefined,
+      load: loadOf(autoscaler),
       status: { say: "scales", about: { min: spec.minReplicas ?? 1, max: spec.maxReplicas } },
       problem: inactive?.includes("unable to compute")
         ? { say: "noMetrics", about: { cause: lastClause(inactive) } }

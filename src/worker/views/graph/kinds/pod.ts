@@ -6,6 +6,7 @@ import { formatQuantity, milliQuantity, quantityOf } from "../../../../core/base
 import type { Fact, GraphObject } from "../../../protocol/diagram.ts"
 import { nodeStatus } from "../../node-view.ts"
 import { viewPod } from "../../pod-view.ts"
+import { requestedBy } from "../allocation.ts"
 import { attachProblem } from "../attachments.ts"
 import type { GraphKind } from "../contract.ts"
 import { containerProblem, firstSentence, schedulingFault } from "../faults.ts"
@@ -33,6 +34,7 @@ export const pod: GraphKind<Pod> = {
       problem: isUnreachable && look !== "completed" ? unreachableProblem(object, index) : problemOf(object, index),
       revision: revision?.number === 1 && revision.stage === "current" ? undefined : revision,
       pod: { node, ip, restarts, standIn },
+      requested: requestedBy(object),
       facts: factsOf(object),
       references: [...podDependencies(object), accountOf(object)]
         .filter((dependency) => !dependency.optional || index.all.has(dependency.key))

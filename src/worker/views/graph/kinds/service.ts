@@ -38,6 +38,7 @@ export const service: GraphKind<Served<IService>> = {
             ? (idleWorkload(selector, namespace, index) ?? mismatch(selector, pods))
             : { say: "noReadyEndpoints" },
       address: summary,
+      isExposed: spec.type === "NodePort" || spec.type === "LoadBalancer",
       references: [...targets].map((pod) => ({ key: pod, type: "selects", inactive: !ready.has(pod) })),
     }
   },

@@ -1,0 +1,25 @@
+import type { Text } from "../../../../messages/format.ts"
+import type { Load } from "../../../../worker/protocol/diagram.ts"
+import { phrase, text, type BarSpan, type Phrase } from "../layout/content.ts"
+import type { Sheet } from "../layout/sheet.ts"
+
+export function loadText(t: Text, { resource, percent, target }: Load): string {
+  const about = { resource: t(`views>meter>${resource}>name`), percent }
+  const usage = t(percent === undefined ? "views>load>unmeasured" : "views>load>measured", about)
+  return target === undefined ? usage : `${usage}. ${t("views>load>aim", { target })}`
+}
+
+/** The line in the middle of the gauge is the autoscaler's target, or else the request. What exceeds it is amber. */
+export function loadGauge({ t, density }: Sheet, load: Load, colour: string | undefined): Phrase {
+  const { resource, percent, target: mark = 100 } = load
+  const used = percent ?? 0
+  const parts = [
+    { amount: Math.min(used, mark), colour: colour ?? "var(--accent)" },
+    { amount: Math.max(0, used - mark), colour: "var(--not-ready)" },
+  ]
+  const bar: BarSpan = { type: "bar", parts, scale: 2 * mark, mark, hint: loadText(t, load) }
+  const name = text(t(`views>meter>${resource}>name`), "muted", density.small)
+  const value = text(percent === undefined ? "?" : t("views>load>percent", { percent }), "label", density.small)
+  // Equal room for every value keeps the gauges of siblings aligned.
+  return { ...phrase(name, bar, value && { ...value, widthMin: 38 }), align: "fill", testId: "load" }
+}

@@ -1,0 +1,26 @@
+import type { GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+
+/** Without an autoscaler, a lower load is not worth a gauge. */
+const busyPercent = 80
+
+/** The objects, with a CPU load on all Pods of each workload that is scaled by CPU or has a busy Pod. */
+export function withPodLoads(
+  { objects, edges }: Pick<ObjectGraph, "objects" | "edges">,
+  coresUsed: ReadonlyMap<string, number>,
+): readonly GraphObject[] {
+  const percentOf = ({ key, requested }: GraphObject): number | undefined => {
+    const used = coresUsed.get(key)
+    return used === undefined || !requested?.cpu ? undefined : Math.round((100 * used) / requested.cpu)
+  }
+  const targets = new Map<string, number | undefined>()
+  for (const object of objects) if ((percentOf(object) ?? 0) >= busyPercent) targets.set(object.workload, undefined)
+  for (const { from, to, type } of edges) {
+    const load = type === "scales" ? objects.find(({ key }) => key === from)?.load : undefined
+    if (load?.resource === "cpu") targets.set(to, load.target)
+  }
+  return objects.map((object) =>
+    object.requested?.cpu && object.pod?.node && targets.has(object.workload)
+      ? { ...object, load: { resource: "cpu", percent: percentOf(object), target: targets.get(object.workload) } }
+      : object,
+  )
+}

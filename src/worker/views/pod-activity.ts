@@ -1,0 +1,48 @@
+// What Pods are doing, read from their machines. No API object records it.
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { groupBy } from "../../core/base/group.ts"
+import type { Micros } from "../../core/base/time.ts"
+import type { Host } from "../../core/sim/host.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import { usedBy } from "../../kubernetes/kubelet/server/summary.ts"
+import { lastSampleAt } from "../../machine/containers/resources/counters.ts"
+import { podIn } from "../../machine/containers/runtime/records.ts"
+import type { HostNetwork } from "../../machine/net/host-network.ts"
+import { recentConnections, type Connection } from "./graph/calls.ts"
+import { podKey } from "./graph/object-index.ts"
+
+export interface PodActivity {
+  /** By the Pod's key, at the kubelet's last sample. */
+  readonly coresUsed: ReadonlyMap<string, number>
+  readonly connections: readonly Connection[]
+}
+
+export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivity {
+  const byNode = groupBy(pods, ({ spec }) => spec.nodeName ?? "")
+  const coresUsed = new Map<string, number>()
+  const connections: Connection[] = []
+  for (const host of kernel.hosts) {
+    const own = byNode.get(host.spec.name)
+    if (!own || !kernel.owns(host.id) || host.condition !== "up" || host.removed) continue
+    for (const pod of own) {
+      const cores = coresUsedBy(pod, host, kernel.now)
+      if (cores !== undefined) coresUsed.set(podKey(pod), cores)
+    }
+    const { network } = (host.actors[0]?.state ?? {}) as { readonly network?: HostNetwork }
+    // A Pod on the host's network cannot be told from the kubelet.
+    const addresses = new Set(own.flatMap(({ spec, status }) => (spec.hostNetwork ? [] : (status.podIP ?? []))))
+    const tracked = network?.tracked.values() ?? []
+    const flows = tracked.filter(({ source }) => addresses.has(source))
+    const drops = network?.policyDrops?.filter(({ source }) => addresses.has(source)) ?? []
+    connections.push(...recentConnections(flows, drops, kernel.now))
+  }
+  return { coresUsed, connections }
+}
+
+function coresUsedBy({ metadata }: Pod, host: Host, now: Micros): number | undefined {
+  const disk = { read: (key: string) => host.disk.view.get(key) }
+  const samples = podIn(disk, metadata.uid ?? "")
+    .containers.filter(({ state }) => state === "running")
+    .flatMap((container) => usedBy({ disk, now }, container, lastSampleAt(now)) ?? [])
+  return samples.length > 0 ? samples.reduce((sum, { nanos }) => sum + nanos, 0) / 1e9 : undefined
+}
