@@ -166,8 +166,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
     ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
     ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
     ...(mayReduce ? oneLine([shape]) : []),
-    ...(density.level === level.packed
-      ? [{ unbroken: [], wrapping: [row(names.at(-1), shape), facts] }]
-      : [...twoLines, wrapped]),
+    ...(density.level === level.packed ? [{ unbroken: [row(names.at(-1), shape)], wrapping: [facts] }] : twoLines),
+    wrapped,
   ]
 }

@@ -43,7 +43,7 @@ export function metersOf(sheet: Sheet, facts: ClusterFacts, nodes: readonly stri
     )
     const isScarce = waiting !== undefined || all.some((each) => each.requested > scarceShare * each.allocatable)
     const isRelevant = showsBoth || isScarce || pods.some(({ requested }) => requested?.[resource])
-    if (!isRelevant || !sheet.showsDetail("meters", isScarce ? level.dense : level.snug)) return []
+    if (!isRelevant || !sheet.showsDetail("meters", isScarce ? level.dense : level.tight)) return []
     const widths = all.map((each) => textWidth(amountText(sheet, resource, each), sheet.density.small))
     return { resource, waiting, amountWidth: Math.max(0, ...widths) }
   })

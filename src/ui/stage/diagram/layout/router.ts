@@ -15,6 +15,8 @@ interface Scene extends Size {
 /** What a route avoids, and what it costs to run one pixel through it. A free pixel costs 1. */
 interface Obstacle extends Rect {
   readonly cost: number
+  /** For a wire, the card at which it starts. Wires from one card may share a trunk. */
+  readonly from?: string
 }
 
 const costs = { card: 200, wire: 6, border: 2, bend: 24 }
@@ -33,8 +35,8 @@ const widened = ({ x, y, width, height }: Rect, by: number, cost: number): Obsta
   cost,
 })
 
-const obstaclesOf = ({ points, isOnDemand }: Wire): readonly Obstacle[] =>
-  isOnDemand ? [] : segmentsOf(points).map((segment) => widened(segment, 4, costs.wire))
+const obstaclesOf = ({ from, points, isOnDemand }: Wire): readonly Obstacle[] =>
+  isOnDemand ? [] : segmentsOf(points).map((segment) => ({ ...widened(segment, 4, costs.wire), from }))
 
 export function routeLinks(links: readonly Link[], scene: Scene): readonly Wire[] {
   const cards = scene.boxes.filter(({ subject }) => subject === undefined).map(({ rect }) => rect)
@@ -53,7 +55,8 @@ export function routeLinks(links: readonly Link[], scene: Scene): readonly Wire[
   return links.flatMap((link) => {
     const [from, to] = [scene.rects.get(link.from), scene.rects.get(link.to)]
     if (!from || !to) return []
-    const points = cheapestRoute(from, to, grid, obstacles)
+    const foreign = obstacles.filter((each) => each.from !== link.from)
+    const points = cheapestRoute(from, to, grid, foreign)
     const label = link.label === undefined ? undefined : labelPlace(link.label, points, obstacles)
     const wire = { ...link, points, label: label && link.label, labelAt: label && centre(label) }
     obstacles.push(...obstaclesOf(wire))
