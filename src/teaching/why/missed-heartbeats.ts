@@ -95,14 +95,15 @@ const restoring: Readonly<Record<string, readonly string[]>> = {
   "process/resume": ["process"],
 }
 
-function stops(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
+/** Whether an input stops that process, or cuts its machine off. */
+export function stops(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
   const { body } = input
   if (body.type === "net/rule")
     return body.rule.effect.type === "partition" && (body.rule.from.includes(host) || body.rule.to.includes(host))
   return stopping.includes(body.type) && touches(input, host, process, nameOf)
 }
 
-function restores(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
+export function restores(input: Input, host: string, process: string, nameOf: (host: HostId) => string): boolean {
   const { body } = input
   if (body.type === "net/unrule") return body.id.endsWith(host)
   return body.type in restoring && touches(input, host, process, nameOf)

@@ -1,4 +1,4 @@
-import { never, seconds, type Micros } from "../../core/base/time.ts"
+import { minutes, never, seconds, type Micros } from "../../core/base/time.ts"
 import { isPacket } from "../../machine/net/sockets.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import { eventId, outside, type ActorId, type Event, type EventId } from "../../core/sim/types.ts"
@@ -9,11 +9,16 @@ import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { criMessageOf } from "./cri-message.ts"
 import { labelOf } from "../observers/message-label.ts"
 import { MessageTap } from "../observers/message-tap.ts"
+import { SilencedNodes } from "./silenced-nodes.ts"
 
 const actionsMax = 50
 const messagesMax = 800
-/** Effects later than this after the action are not listed. */
-const horizon = seconds(60)
+/** More are traced than listed, so that routine messages do not displace late effects. */
+const tracedMax = 5_000
+/** Effects later than this after the action are not listed. It allows for the default toleration of five minutes. */
+const horizon = minutes(10)
+/** Probes go on for ever, and what they find later than this is rarely the action's doing. */
+const probeHorizon = seconds(60)
 /** A long replay is spread over several frames. */
 const eventsPerFrame = 5_000
 const messageTypes: Readonly<Record<string, SequenceMessage["type"]>> = {
@@ -38,11 +43,12 @@ export class SequenceTracer {
       actions.find(({ number }) => number === requested) ??
       actions.findLast(({ line }) => line.interesting) ??
       actions.at(-1)
-    if (!action) return { actions, action: undefined, messages: [], truncated: false }
+    const input = inputs.find(({ number }) => number === action?.number)
+    if (!action || !input) return { actions, action: undefined, messages: [], truncated: false }
     if (this.#replay?.action.number !== action.number || this.#inputs.at(-1) !== inputs.at(-1)) {
       this.close()
       this.#inputs = inputs
-      this.#replay = new Replay(await history.scratch(id, (action.at - 1) as Micros, turn), action)
+      this.#replay = new Replay(await history.scratch(id, (action.at - 1) as Micros, turn), input, inputs)
     }
     return { actions, action: action.number, ...(await this.#replay.runTo(history.end)) }
   }
@@ -61,7 +67,7 @@ type Described = Omit<SequenceMessage, "id" | "sentAt">
 
 class Replay {
   readonly engine: ShardedWorld
-  readonly action: Pick<Input, "number" | "at">
+  readonly action: Input
   readonly #tap: MessageTap
   readonly #messages: SequenceMessage[] = []
   /** For each message, the index of the one before it in its chain of causes. */
@@ -74,28 +80,45 @@ class Replay {
    */
   readonly #probeEffects = new Set<EventId>()
   #probedUntil = 0
+  readonly #silenced: SilencedNodes
+  /** The effects of missing heartbeats, which the kernel does not follow either. */
+  readonly #silenceEffects = new Set<EventId>()
   /** The first node that starts or stops a Pod. Its CRI calls are essential, as an example of what every node does. */
   #exampleNode: string | undefined
 
-  constructor(engine: ShardedWorld, action: Pick<Input, "number" | "at">) {
+  constructor(engine: ShardedWorld, action: Input, inputs: readonly Input[]) {
     this.engine = engine
     this.action = action
     const { kernel } = localOf(engine)
     this.#tap = new MessageTap(kernel)
     this.#effects.set(eventId(outside, action.number), -1)
-    kernel.observer = { sent: (event, now, sender) => this.#record(event, now, sender?.id) }
+    this.#silenced = new SilencedNodes(kernel, action, inputs)
+    kernel.observer = {
+      sent: (event, now, sender) => this.#record(event, now, sender?.id),
+      handled: (event) => this.#silenced.noteHandled(event, this.#effects.has(eventId(event.from, event.seq))),
+      explained: (event, evidence) => {
+        if (!this.#silenced.explains(evidence)) return
+        this.#effects.set(event, -1)
+        this.#silenceEffects.add(event)
+      },
+    }
   }
 
   async runTo(end: Micros): Promise<Pick<SequenceView, "messages" | "truncated">> {
     const { engine, action } = this
     const until = Math.min(end, action.at + horizon) as Micros
     const budget = engine.eventsHandled + eventsPerFrame
-    const isFull = (): boolean => this.#messages.length >= messagesMax
+    const isFull = (): boolean => this.#messages.length >= tracedMax
     const isQuiet = (): boolean =>
-      engine.now > Math.max(action.at, this.#probedUntil) && localOf(engine).kernel.followedAt === never
+      this.#silenced.isEmpty &&
+      engine.now > Math.max(action.at, this.#probedUntil) &&
+      localOf(engine).kernel.followedAt === never
     while (!isFull() && !isQuiet() && engine.eventsHandled < budget && (await engine.advance(until, 200)));
     // Only the first shard is observed, so a cluster that runs in two workers lacks its nodes' messages.
-    return { messages: [...this.#messages], truncated: isFull() || engine.shards.length > 1 }
+    return {
+      messages: listed(this.#messages),
+      truncated: this.#messages.length > messagesMax || engine.shards.length > 1,
+    }
   }
 
   #record(event: Event, sentAt: Micros, sender: ActorId | undefined): void {
@@ -103,7 +126,9 @@ class Replay {
     const previous = causes.map((cause) => this.#effects.get(cause)).find((index) => index !== undefined)
     if (previous === undefined) return
     const id = eventId(event.from, event.seq)
-    if (!event.followed) {
+    if (causes.some((cause) => this.#silenceEffects.has(cause))) this.#silenceEffects.add(id)
+    else if (!event.followed) {
+      if (sentAt > this.action.at + probeHorizon) return
       const isProbe = event.body.type === "probe/turn" || event.body.type === "probe/late"
       if (!isProbe && !causes.some((cause) => this.#probeEffects.has(cause))) return
       this.#probeEffects.add(id)
@@ -154,6 +179,12 @@ class Replay {
     }
     return index
   }
+}
+
+/** The essential messages, and as many of the first others as there is room for. */
+function listed(messages: readonly SequenceMessage[]): readonly SequenceMessage[] {
+  const kept = new Set(messages.toSorted((a, b) => Number(b.essential) - Number(a.essential)).slice(0, messagesMax))
+  return messages.filter((message) => kept.has(message))
 }
 
 function isEssential({ from, to, label, type }: SequenceMessage, trigger: SequenceMessage | undefined): boolean {
