@@ -38,7 +38,7 @@ test("a page on another origin with a strict CSP embeds and controls two cluster
     cluster.setAttribute("theme", "dark")
     cluster.seek(42)
   })
-  await expect(closed.getByTestId("elapsed")).toHaveText("+00:42.000000")
+  await expect(closed.getByTestId("elapsed")).toHaveAttribute("title", "12:00:42.000000")
   await expect(closed.locator("html")).toHaveAttribute("data-theme", "dark")
   // Calls run in order, and reset() discards the effects of earlier ones.
   await page.locator("#closed").evaluate((cluster: HTMLElementTagNameMap["orrery-cluster"]) => {
@@ -49,7 +49,7 @@ test("a page on another origin with a strict CSP embeds and controls two cluster
     void cluster.apply(pod("web-more"))
     cluster.seek(200)
   })
-  await expect(closed.getByTestId("elapsed")).toHaveText("+03:20.000000")
+  await expect(closed.getByTestId("elapsed")).toHaveAttribute("title", "12:03:20.000000")
   await expect(closed.getByRole("button", { name: /web-more/ }).first()).toBeAttached()
   await expect(closed.getByRole("button", { name: /old-\d/ })).toHaveCount(0)
   expect([...requestedOrigins].toSorted()).toEqual([new URL(page.url()).origin, orrery].toSorted())

@@ -17,7 +17,8 @@ import {
   shareLink,
 } from "./support/page.ts"
 
-const elapsedText = async (page: Page): Promise<string> => (await page.getByTestId("elapsed").textContent()) ?? ""
+const elapsedText = async (page: Page): Promise<string> =>
+  (await page.getByTestId("elapsed").and(page.locator("[title]")).getAttribute("title")) ?? ""
 
 /** Downloads the cluster's recording. This also saves the cluster in the browser. */
 async function downloadRecording(page: Page): Promise<Saved> {
@@ -49,7 +50,7 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
   const elapsed = await elapsedText(page)
   const hash = await historyHash(page)
   await page.reload()
-  await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
+  await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
   await expect(page.getByText("3/3 ready").first()).toBeVisible()
   expect(await historyHash(page)).toBe(hash)
 
@@ -69,7 +70,7 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
     .getByTestId("kept")
     .filter({ hasText: /actions: [1-9]/ })
     .click()
-  await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
+  await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
 })
 
 test("a link and a file open in another browser at the same microsecond", async ({ page, browser, cluster }) => {
@@ -85,12 +86,12 @@ test("a link and a file open in another browser at the same microsecond", async 
   const recipient = await browser.newPage()
   await recipient.goto(link)
   await expect(recipient.getByTestId("keep-notice")).toContainText("Opened from a link")
-  await expect(recipient.getByTestId("elapsed")).toHaveText(elapsed)
+  await expect(recipient.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
   expect(await historyHash(recipient)).toBe(hash)
   // Moves away from the shared time, so that opening the file has a visible effect.
   await expectToPlay(recipient)
   await recipient.getByTestId("file").setInputFiles(file)
-  await expect(recipient.getByTestId("elapsed")).toHaveText(elapsed)
+  await expect(recipient.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
   expect(await historyHash(recipient)).toBe(hash)
   await recipient.close()
 })
@@ -110,7 +111,7 @@ test("after a failed assertion, the cluster can restart from before the error", 
   for (const worker of engineWorkers(page))
     await worker.evaluate((answer) => postMessage(JSON.parse(answer)), JSON.stringify(failure))
   await page.getByTestId("go-on-before").click()
-  await expect(page.getByTestId("elapsed")).toHaveText("+01:02.000000")
+  await expect(page.getByTestId("elapsed")).toHaveAttribute("title", "12:01:02.000000")
   await expect(page.getByTestId("keep-notice")).toContainText("restarted at 12:01:02, before the error")
   await page.getByTestId("play").click()
   await expect(diagramItem(page, "node-1")).toHaveAccessibleName(/Node status: Ready/)
@@ -148,7 +149,7 @@ test("a hung engine restarts from the last save, with a notice @long", async ({ 
   await expect.poll(pingAndCheck, { intervals: [50] }).toBe(true)
   await expect(page.getByTestId("keep-notice")).toContainText("restarted from its last save")
   await expect(page.locator("html")).toHaveAttribute("data-reopened", "true")
-  await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
+  await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
   await expect(page.getByText("3/3 ready").first()).toBeVisible()
   await savePicture(page, "hung-engine")
   await expectToPlay(page)
@@ -175,7 +176,7 @@ test("a malformed or hostile link gets a clear error, and leaves the cluster unc
       location.hash = fragment
     }, link)
     await expect(page.getByTestId("keep-notice")).toContainText(error)
-    await expect(page.getByTestId("elapsed")).toHaveText(elapsed)
+    await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
     // A click would leave the pointer on Maximize, whose tooltip then covers the next notice's button.
     await page.getByTestId("keep-notice").getByRole("button", { name: "Close" }).press("Enter")
     await expect(page.getByTestId("keep-notice")).toBeHidden()

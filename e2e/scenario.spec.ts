@@ -56,7 +56,7 @@ test("by keyboard: find a scenario's error by line, fix it, run it, and reveal i
   expect(await page.title()).not.toBe("broken")
   // Moving the simulation back to the time of the fault keeps the verdict.
   await focusAndPress(page.getByTestId("causes").getByTestId("moment"), "Enter")
-  await expect(page.getByTestId("elapsed")).toHaveText(/^\+01:02/)
+  await expect(page.getByTestId("elapsed")).toHaveText(/^12:01:02/)
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
   await expectAccessible(page)
   // A share link opens the scenario pane too.

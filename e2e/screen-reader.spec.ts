@@ -240,7 +240,7 @@ spec:
   await page.getByTestId("decide").press("Enter")
   await expect(page.getByTestId("verdict")).toHaveAttribute("data-verdict", "passed")
   await page.getByTestId("causes").getByTestId("moment").press("Enter")
-  await expect(page.getByTestId("elapsed")).toHaveText(/^\+01:02/)
+  await expect(page.getByTestId("elapsed")).toHaveText(/^12:01:02/)
   await page.keyboard.press("Shift+F9")
   await announcements.expect(/3 of 3 points.*The scenario crashed node-2/)
   expect(announcements.all.at(-1)).not.toContain("Goal, within")

@@ -4,6 +4,7 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { dismiss, focusAndPress, press, tabTo } from "./support/keyboard.ts"
 import {
   applyFirstExample,
+  clickControl,
   diagramItem,
   expectAccessible,
   expectNoHorizontalOverflow,
@@ -71,6 +72,44 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
   await tabAndPress(page, "traffic-stop", "Enter")
   await expect(page.getByTestId("traffic-again")).toBeVisible()
+})
+
+test("a crash is drawn on one time axis, and leads the list of changes", async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 700 })
+  const cluster = await EngineDriver.open(page)
+  await expect(page.getByTestId("timeline").locator("button, [role=slider]")).toHaveCount(4)
+  await applyFirstExample(cluster)
+  await cluster.sendTraffic("nginx", 5)
+  await showTool(page, "traffic")
+  await cluster.act({ type: "host/crash", host: "node-2" }, 20)
+  const centreOf = (selector: string): Promise<number> =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate((element) => {
+        const { left, right } = element.getBoundingClientRect()
+        return (left + right) / 2
+      })
+  const distance = async (a: string, b: string): Promise<number> => Math.abs((await centreOf(a)) - (await centreOf(b)))
+  const [strip, traffic] = ["[data-testid=history-strip]", "[data-testid=traffic-chart]"]
+  await expect
+    .poll(() => distance(`${strip} g:has(> title:text("crashed")) > path`, "[data-sort=fault]"))
+    .toBeLessThan(2)
+  // The first path of a chart is its grid.
+  await expect
+    .poll(() => distance(`${strip} .history > svg > path`, `${traffic} .history > svg > path`))
+    .toBeLessThan(2)
+  await expect(page.locator(".history text", { hasText: /^12:/ })).toHaveCount(0)
+  await expect(page.locator("body")).not.toContainText(/\+\d\d:\d\d/)
+  await cluster.advance(400)
+  await clickControl(page, "past-changes")
+  await expect(page.getByTestId("actions-done")).toHaveText(/^12:\d\d:\d\d You crashed the machine node-2$/)
+  await clickControl(page, "past-branches")
+  await expect(page.getByTestId("branches-dialog")).toBeVisible()
+  await dismiss(page)
+  await expect(page.getByTestId("branches")).toBeFocused()
+  await clickControl(page, "past-whatIf")
+  await expect(page.getByTestId("what-if-run")).toBeVisible()
 })
 
 test("the Users card says when requests fail at the DNS lookup", async ({ page }) => {

@@ -124,7 +124,9 @@ const menus = {
   "step-menu": /^(leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
   "diagram-options": /^knowledge-menu$/,
   "knowledge-menu": /^knowledge-[A-Z]/,
-  "speed-menu": /^speed-\d/,
+  "speed-menu": /^(speed-(1\/10|1|5|20|100)×|other-speeds|time-menu)$/,
+  "other-speeds": /^speed-\d/,
+  "history-menu": /^past-/,
   "time-menu": /^(previous-interesting|step|skip-quiet|follow|slower|faster)$/,
   "file-menu": /^file-(new|open|save|download)/,
 }
@@ -178,22 +180,21 @@ export async function setSpeed(page: Page, speed: string): Promise<void> {
 
 /** The simulated time that the timeline shows, in seconds. */
 export async function elapsedSeconds(page: Page): Promise<number> {
-  return parseElapsed((await page.getByTestId("elapsed").textContent()) ?? "")
+  // Its title has the exact time while the cluster is paused.
+  const time = await page.getByTestId("elapsed").evaluate((clock: HTMLElement) => clock.title || clock.innerText)
+  return secondsSinceStart(time)
 }
 
-function parseElapsed(elapsed: string): number {
-  return elapsed
-    .replace("+", "")
-    .split(":")
-    .reduce((sum, part) => sum * 60 + Number(part), 0)
-}
+/** A cluster's clock starts at noon. */
+const secondsSinceStart = (time: string): number =>
+  time.split(":").reduce((sum, part) => sum * 60 + Number(part), 0) - 12 * 3_600
 
 /** The simulated time, in seconds, of the last event log entry of this type that mentions `name`. */
 export async function eventSeconds(page: Page, type: string, name: string): Promise<number> {
   await showTool(page, "events")
   const entry = page.locator(`[data-say="${type}"]`, { hasText: name }).last()
   await expect(entry).toBeVisible()
-  return parseElapsed((await entry.locator("span").first().textContent()) ?? "")
+  return secondsSinceStart((await entry.locator("span").first().textContent()) ?? "")
 }
 
 /** How full a node's heartbeat ring is, from 0 to 1. */

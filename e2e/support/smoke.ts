@@ -34,7 +34,7 @@ async function applyAndShare(driver: Driver, url: string): Promise<string> {
   await driver.evaluate(`localStorage.setItem("orrery.been-here", "yes")`)
   await driver.evaluate(`localStorage.setItem("orrery.draft", ${JSON.stringify(deployment)})`)
   await driver.open(url)
-  await expect.poll(() => read(testId("elapsed"))).toMatch(/\+0[1-9]:\d\d/)
+  await expect.poll(() => read(testId("elapsed"))).toMatch(/12:0[1-9]:\d\d/)
   await driver.click(testId("apply"))
   await expect.poll(() => read(testId("result"))).toContain("deployment.apps/nginx-deployment created")
   await expect.poll(() => read(".view-lines")).toContain("nginx-deployment")

@@ -1,6 +1,9 @@
 /** The History view, and every other drawing of a history. */
 export const historyMessages = {
   strip: "History strip",
+  alertFired: "Alert fired",
+  threshold: "Threshold: {{value}}",
+  atFault: "At fault",
   open: "Open History",
   hide: "Hide the History strip",
   asText: "Show as text",

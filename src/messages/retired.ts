@@ -29,6 +29,8 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "service>ready",
   "share>busy",
   "share>notice>damaged",
+  "timeline>elapsed",
+  "timeline>more",
   "traffic>chart>ok",
   "traffic>chart>other",
   "traffic>chart>timeout",

@@ -516,6 +516,7 @@ export const views = {
       "Components may notice a change later, for example through a probe or a timeout. The History view shows what happened next.",
     action: "Action",
     latest: "Latest change",
+    wait: "{{time}} later",
     all: "All messages ({{count}})",
     truncated: "This action caused more messages than are shown.",
     message: "{{sender}} to {{receiver}}:",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../core/base/time.ts"
-import { ageText, clockText, elapsedText } from "./time.ts"
+import { ageText, clockText, countdownText } from "./time.ts"
 
 const epoch = Date.parse("2026-01-01T12:00:00Z") * 1000
 
@@ -11,10 +11,10 @@ test("the clock shows 24-hour UTC and wraps at midnight", () => {
 })
 
 test("elapsed time adds hours when needed, and shows the requested decimal places", () => {
-  expect(elapsedText(seconds(43))).toBe("+00:43")
-  expect(elapsedText(seconds(3_723))).toBe("+1:02:03")
-  expect(elapsedText(micros(43_000_812), 6)).toBe("+00:43.000812")
-  expect(elapsedText(micros(43_950_812), 1)).toBe("+00:43.9")
+  expect(countdownText(seconds(43))).toBe("00:43")
+  expect(countdownText(seconds(3_723))).toBe("1:02:03")
+  expect(clockText(0, micros(43_000_812), 6)).toBe("00:00:43.000812")
+  expect(clockText(0, micros(43_950_812), 1)).toBe("00:00:43.9")
 })
 
 test("ages are rounded down, so that nothing seems older than it is", () => {

@@ -7,23 +7,19 @@ const daySeconds = 86_400
 
 const two = (value: number): string => String(value).padStart(2, "0")
 
-/** The time of day in the cluster, UTC, 24 hours: "12:00:43". */
-export function clockText(epochMicros: number, now: Micros): string {
+/** The time of day in the cluster, UTC, 24 hours: "12:00:43", with `digits` decimal places. */
+export function clockText(epochMicros: number, now: Micros, digits = 0): string {
   const seconds = Math.floor((epochMicros + now) / 1_000_000) % daySeconds
-  return `${two(Math.floor(seconds / 3_600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
+  const whole = `${two(Math.floor(seconds / 3_600))}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
+  const fraction = String((epochMicros + now) % 1_000_000).padStart(6, "0")
+  return digits === 0 ? whole : `${whole}.${fraction.slice(0, digits)}`
 }
 
-/** Simulated time since the start: "+00:43", "+1:02:03", with `digits` decimal places. */
-export function elapsedText(now: Micros, digits = 0): string {
-  const whole = Math.floor(now / 1_000_000)
+/** The time that is left: "00:43", "1:02:03". */
+export function countdownText(left: number): string {
+  const whole = Math.floor(Math.max(0, left) / 1_000_000)
   const hours = Math.floor(whole / 3_600)
-  const fraction =
-    digits === 0
-      ? ""
-      : `.${String(now % 1_000_000)
-          .padStart(6, "0")
-          .slice(0, digits)}`
-  return `+${hours > 0 ? `${hours}:` : ""}${two(Math.floor(whole / 60) % 60)}:${two(whole % 60)}${fraction}`
+  return `${hours > 0 ? `${hours}:` : ""}${two(Math.floor(whole / 60) % 60)}:${two(whole % 60)}`
 }
 
 /** A short age, coarser the longer it is: "43 s", "5 min 20 s", "37 min", "3 h", "4 days". */

@@ -7,7 +7,8 @@ import type { TypedQuery } from "../../worker/protocol/metrics.ts"
 import type { HistoryRange } from "../../worker/protocol/history.ts"
 
 export interface ComparedMoments {
-  readonly from: Micros
+  /** Undefined stands for a moment before the latest outage, which the engine finds. */
+  readonly from: Micros | undefined
   readonly to: Micros
 }
 

@@ -24,8 +24,6 @@ export const speeds: readonly number[] = [
   1000,
 ]
 
-export const realTime = speeds.indexOf(1)
-
 /**
  * From this speed up, packets are too fast to see in the diagram, so each one briefly highlights the link that it
  * crossed.

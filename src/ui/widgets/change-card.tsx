@@ -47,6 +47,11 @@ export function ChangeCard({ change, isOpen = false, children }: Props): ReactNo
         </details>
       )}
       {excerpts.length === 0 && children}
+      {change.type === "commit" && change.appliedTo && (
+        <p className="border-t border-line px-2.5 py-1 text-small text-muted">
+          {t("changes>appliedTo", { objects: change.appliedTo.join(", ") })}
+        </p>
+      )}
     </article>
   )
 }

@@ -37,6 +37,7 @@ function createSlot(): Slot {
 export const TitleSlot = createSlot()
 export const ProgressSlot = createSlot()
 export const ClassSlot = createSlot()
+export const StripSlot = createSlot()
 export const SideSlot = createSlot()
 export const NoticesSlot = createSlot()
 export const TerminalBarSlot = createSlot()

@@ -1,6 +1,7 @@
 // "What changed?", and the changes of an incident.
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Change, CommitChange, StatusChange } from "../../world/changes/contract.ts"
+import type { HistoryAction } from "../../world/history/contract.ts"
 
 export type { Change, CommitChange, DiffLine, Excerpt, StatusChange } from "../../world/changes/contract.ts"
 export { culpritAnswerId, culpritKey, type Culprit } from "../../world/scenarios/culprit.ts"
@@ -8,8 +9,8 @@ export { causeAnswerId } from "../../world/scenarios/diagnosed.ts"
 export { changeText } from "../../world/scenarios/diagnosis-view.ts"
 
 export type ChangesRequest =
-  /** Compares two moments of the current branch. */
-  | { readonly type: "changes/list"; readonly id: number; readonly from: Micros; readonly to: Micros }
+  /** Compares two moments of the current branch. Without `from`, it starts before the latest outage. */
+  | { readonly type: "changes/list"; readonly id: number; readonly from: Micros | undefined; readonly to: Micros }
   /** Both are refused until the incident's diagnosis may be shown. */
   | { readonly type: "changes/suspects"; readonly id: number }
   | { readonly type: "changes/story"; readonly id: number }
@@ -19,9 +20,11 @@ export interface ChangesListed {
   readonly id: number
   readonly from: Micros
   readonly to: Micros
+  /** What the user or the scenario did, oldest first. */
+  readonly actions: readonly HistoryAction[]
   readonly changes: readonly Change[]
   readonly statuses: readonly StatusChange[]
-  /** How many of both were left out because there are too many. */
+  /** How many of these were left out because there are too many. */
   readonly omitted: number
   /** Set if etcd was down at one of the moments, so that no objects could be compared. */
   readonly lacksObjects?: true
@@ -62,6 +65,8 @@ export interface IncidentStory {
   readonly firstFailureAt: Micros | undefined
   /** The workloads that were broken before, and have nothing to do with it. */
   readonly decoys: readonly string[]
+  /** The workloads that were at fault, or that an object at fault applies to. */
+  readonly workloads: readonly string[]
 }
 
 /** By then a scenario has deployed its application, and later writes are changes to it. */

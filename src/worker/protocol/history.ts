@@ -20,10 +20,19 @@ export {
 } from "../../world/history/contract.ts"
 
 export type HistoryRange =
-  /** The latest changes, with the action that led to them. */
-  | { readonly type: "story" }
+  /** The latest changes, with the action that led to them. `untilNow` adds the quiet time since. */
+  | { readonly type: "story"; readonly untilNow?: boolean }
   | { readonly type: "last"; readonly seconds: number }
-  | { readonly type: "zoom"; readonly interval: Interval }
+  | { readonly type: "zoom"; readonly interval: Interval; readonly replay?: ReplaySubject }
+
+/** What an incident's replay is about. */
+export interface ReplaySubject {
+  readonly beganAt: number
+  /** The keys of the objects at fault. */
+  readonly atFault: readonly string[]
+  /** The keys of the objects and workloads whose lanes are drawn, even if nothing changed in them. */
+  readonly involved: readonly string[]
+}
 
 /** The history of the whole branch, also while the cluster is rewound. */
 export type HistoryFacts =

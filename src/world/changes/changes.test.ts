@@ -66,8 +66,8 @@ describe("objects", () => {
   })
 
   test.each([
-    ["the latest writer", 100, [writeBy("a", 110), writeBy("helm", 150), writeBy("b", 120)], true],
-    ["the writer of the spec, and not of the status", 100, [writeBy("helm", 150), writeBy("a", 160, "status")], true],
+    ["their first writer as their creator", 100, [writeBy("a", 170), writeBy("helm", 150), writeBy("b", 160)], true],
+    ["the writer of the spec, and not of the status", 100, [writeBy("helm", 150), writeBy("a", 140, "status")], true],
     ["a writer in the second of the first moment", 150.9, [writeBy("helm", 150)], true],
     ["no earlier writer", 151, [writeBy("helm", 150)], false],
     ["no writer without a time", 100, [{ manager: "helm" }], false],

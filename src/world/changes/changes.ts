@@ -1,15 +1,17 @@
 // Lists what changed in a cluster between two moments.
-import { parseInstant } from "../../core/base/instant.ts"
+import { groupBy } from "../../core/base/group.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
-import type { Micros } from "../../core/base/time.ts"
+import { nameOf, textAt } from "../../core/base/json-path.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { journalOf, type Status } from "../cluster/journal/journal.ts"
 import { newCommits } from "./commits.ts"
-import type { Change, ChangeVerb, FileChange, ObjectChange, StatusChange } from "./contract.ts"
+import type { Change, ChangeVerb, Excerpt, FileChange, ObjectChange, StatusChange, Writer } from "./contract.ts"
 import { diffOf, excerptsOfObject } from "./excerpts.ts"
 import { differingFiles } from "./files.ts"
-import { differingObjects, storedObjects } from "./objects.ts"
+import { differingObjects, storedObjects, type ObjectDifference } from "./objects.ts"
+import { isFromGitServer } from "./clones.ts"
+import { fieldWriter, mayHaveWrittenSince, writersOf } from "./writers.ts"
+import { taintChanges, taintsPath } from "./taints.ts"
 
 const verbOf = (before: unknown, after: unknown): ChangeVerb =>
   before === undefined ? "created" : after === undefined ? "deleted" : "changed"
@@ -17,47 +19,57 @@ const verbOf = (before: unknown, after: unknown): ChangeVerb =>
 export const qualifiedName = (object: JsonObject | undefined): string =>
   [textAt(object, "metadata", "namespace"), object && nameOf(object)].filter(Boolean).join("/")
 
-/** The latest write of anything but the object's status. Its time is in whole seconds. */
-export function lastWriter(object: JsonObject | undefined, kernel: Kernel): ObjectChange["writer"] {
-  const writers = listAt(object, "metadata", "managedFields")
-    .filter((entry) => textAt(entry, "subresource") !== "status" && textAt(entry, "time") !== "")
-    .map((entry) => ({
-      manager: textAt(entry, "manager"),
-      at: ((parseInstant(textAt(entry, "time")) ?? 0) - kernel.setup.epochMicros) as Micros,
-    }))
-  return writers.toSorted((a, b) => a.at - b.at).at(-1)
+function writtenExcerpts(
+  difference: ObjectDifference,
+  writerOf: (path: string) => Writer | undefined,
+): readonly { readonly excerpt: Excerpt; readonly writer: Writer | undefined }[] {
+  const isNode = difference.before?.["kind"] === "Node" && difference.after !== undefined
+  const fields = difference.fields.filter(({ path }) => !isNode || !path.startsWith(taintsPath))
+  const taints = isNode ? taintChanges(difference, writerOf(taintsPath)) : []
+  return [
+    ...excerptsOfObject({ ...difference, fields }).map((excerpt) => ({ excerpt, writer: writerOf(excerpt.heading) })),
+    ...taints.flatMap(({ field, writer }) =>
+      excerptsOfObject({ ...difference, fields: [field] }).map((excerpt) => ({ excerpt, writer })),
+    ),
+  ]
 }
 
 function objectChanges(before: Kernel, after: Kernel): readonly ObjectChange[] {
   const [old, current] = [storedObjects(before), storedObjects(after)]
   // While etcd is down, every object would seem to have been deleted.
   if (old.size === 0 || current.size === 0) return []
-  return differingObjects(old, current).map((difference) => {
+  const period = { since: before.now, epochMicros: after.setup.epochMicros }
+  return differingObjects(old, current).flatMap((difference) => {
     const { key } = difference
     const object = difference.after ?? difference.before
-    const writer = lastWriter(current.get(key), after)
-    // Removing a field, or scaling, leaves no entry of its own.
-    const isOfThisChange = writer !== undefined && writer.at + 1_000_000 > before.now
-    return {
+    const verb = verbOf(difference.before, difference.after)
+    const writerOf = (path: string): Writer | undefined =>
+      verb === "changed"
+        ? fieldWriter(path, [old.get(key), current.get(key)], period)
+        : writersOf(current.get(key), period.epochMicros).find((each) => mayHaveWrittenSince(period.since, each))
+    const parts = writtenExcerpts(difference, writerOf)
+    return [...groupBy(parts, ({ writer }) => writer?.manager ?? "").values()].map((own): ObjectChange => ({
       type: "object",
       key,
       kind: textAt(object, "kind"),
       name: qualifiedName(object),
-      verb: verbOf(difference.before, difference.after),
-      ...(isOfThisChange && { writer }),
-      excerpts: excerptsOfObject(difference),
-    }
+      verb,
+      ...(own[0]?.writer && { writer: own[0].writer }),
+      excerpts: own.map(({ excerpt }) => excerpt),
+    }))
   })
 }
 
 const fileChanges = (before: Kernel, after: Kernel): readonly FileChange[] =>
-  differingFiles(before, after).map(({ machine, path, before: old, after: current }) => ({
-    type: "file",
-    machine,
-    path,
-    verb: verbOf(old, current),
-    excerpts: [{ heading: "", lines: diffOf(old, current) }],
-  }))
+  differingFiles(before, after)
+    .filter((file) => !isFromGitServer(file, before, after))
+    .map(({ machine, path, before: old, after: current }) => ({
+      type: "file",
+      machine,
+      path,
+      verb: verbOf(old, current),
+      excerpts: [{ heading: "", lines: diffOf(old, current) }],
+    }))
 
 /** What people and their tools changed: commits, then objects, then files. */
 export const changesBetween = (before: Kernel, after: Kernel): readonly Change[] => [

@@ -17,6 +17,13 @@ export interface Excerpt {
 
 export type ChangeVerb = "created" | "changed" | "deleted"
 
+/** A field manager, and the time of its latest write in whole seconds. Scaling records no time. */
+export interface Writer {
+  readonly manager: string
+  readonly at?: Micros
+}
+
+/** What one writer changed in an object. */
 export interface ObjectChange {
   readonly type: "object"
   readonly key: string
@@ -24,8 +31,7 @@ export interface ObjectChange {
   /** With its namespace, if it has one: "shop/web". */
   readonly name: string
   readonly verb: ChangeVerb
-  /** The field manager of its latest write, and the time of that write. */
-  readonly writer?: { readonly manager: string; readonly at: Micros }
+  readonly writer?: Writer
   readonly excerpts: readonly Excerpt[]
 }
 
@@ -47,6 +53,8 @@ export interface CommitChange {
   readonly at: Micros
   /** Undefined if the user has not looked at it. */
   readonly excerpts: readonly Excerpt[] | undefined
+  /** The objects to which Argo CD applied it, such as "Deployment shop/web". */
+  readonly appliedTo?: readonly string[]
 }
 
 export type Change = ObjectChange | FileChange | CommitChange

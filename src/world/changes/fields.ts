@@ -46,8 +46,10 @@ export function* differingFields(
   } else yield { path, before, after }
 }
 
-const joined = (path: string, key: string): string =>
+export const joined = (path: string, key: string): string =>
   /^[\w-]+$/.test(key) ? (path === "" ? key : `${path}.${key}`) : `${path}[${key}]`
+
+export const identifyingFields: readonly string[] = ["name", "type", "key"]
 
 type Items = ReadonlyMap<string, Json>
 
@@ -61,7 +63,7 @@ function pairedItems(before: readonly Json[], after: readonly Json[]): readonly 
  * if no such field is present and unique in every item.
  */
 function byName(items: readonly Json[]): Items | undefined {
-  for (const field of ["name", "type", "key"]) {
+  for (const field of identifyingFields) {
     const names = items.map((item) => (isObject(item) ? item[field] : undefined))
     if (names.every((name) => typeof name === "string") && new Set(names).size === items.length)
       return new Map(items.map((item, i) => [String(names[i]), item]))

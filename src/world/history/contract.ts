@@ -38,6 +38,8 @@ export interface Lane {
   readonly delays: readonly Delay[]
   /** The users' requests that were sent to this Pod. */
   readonly requests: readonly RequestCount[]
+  /** In an incident's replay: since when it was at fault, whatever Kubernetes reports. */
+  readonly atFaultSince?: number
 }
 
 /** Where "Why?" starts. */
@@ -111,6 +113,8 @@ export interface HistoryPlot {
   readonly points: readonly (readonly [at: number, value: number | null])[]
   /** For a percentile of latency: the failed requests, which it does not count. */
   readonly failedLeftOut?: number
+  /** Set if it is what an alert measures. */
+  readonly alert?: { readonly firedAt: number; readonly threshold: number | undefined }
 }
 
 /** Stands for a workload with too many Pods for a lane each. */

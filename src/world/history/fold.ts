@@ -25,7 +25,8 @@ export const isEventful = ({ spans, failures, marks, requests }: Lane, window: I
     ({ from, until, look }) => from > window.from || until < window.until || (look !== "ready" && look !== "completed"),
   )
 
-export function foldHistory(history: ClusterHistory): ClusterHistory {
+/** The Pods of the `kept` workloads are drawn even if nothing happened to them. */
+export function foldHistory(history: ClusterHistory, kept: readonly string[] = []): ClusterHistory {
   const lanes: Lane[] = []
   const stacks: PodStack[] = []
   let unchanged = 0
@@ -34,7 +35,10 @@ export function foldHistory(history: ClusterHistory): ClusterHistory {
     const pods = members.filter(({ type }) => type === "pod")
     const changed = pods.filter((lane) => isEventful(lane, history))
     const isOfInterest =
-      changed.length > 0 || podCount <= laneLimits.unchanged || pods.some(({ requests }) => requests.length > 0)
+      kept.includes(group) ||
+      changed.length > 0 ||
+      podCount <= laneLimits.unchanged ||
+      pods.some(({ requests }) => requests.length > 0)
     lanes.push(
       ...members.filter((lane) =>
         lane.type === "workload"

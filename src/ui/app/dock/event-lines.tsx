@@ -6,7 +6,7 @@ import { inHistory, linesMax, linesUpToNow, world } from "../../cluster/engine/w
 import { lineText, formatLine } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
 import { setSelection, useSettings, hideNamespaces } from "../../view-state/settings.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { preciseTimeText, timeText } from "../../cluster/engine/time-text.ts"
 import { askLine } from "../../tools/actions/ask-why.ts"
 import { WhyButton } from "../../tools/why/why-button.tsx"
 import { ToneMark } from "../../widgets/tone-mark.tsx"
@@ -135,8 +135,8 @@ const EventLine = memo(function EventLine({ line }: { readonly line: EventLogLin
       data-subject={line.subject}
     >
       <span className="min-w-[74px] shrink-0 font-mono text-tiny leading-[18px] text-muted compact:min-w-[58px]">
-        {elapsedText(line.at)}
-        <span className="compact:hidden">{elapsedText(line.at, 3).slice(elapsedText(line.at).length)}</span>
+        {timeText(line.at)}
+        <span className="compact:hidden">{preciseTimeText(line.at, 3).slice(timeText(line.at).length)}</span>
       </span>
       <ToneMark tone={line.tone} />
       <button

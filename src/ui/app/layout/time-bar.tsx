@@ -3,12 +3,13 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { LectureButton } from "../../instructor/lecture/index.tsx"
 import { isLive } from "../../platform/is-live.ts"
 import { useSettings, setTimelineOpen } from "../../view-state/settings.ts"
-import { Timeline } from "../../stage/timeline/timeline.tsx"
+import { HistoryButton, Timeline } from "../../stage/timeline/timeline.tsx"
 import { Boundary } from "../../widgets/boundary.tsx"
 import { LiveStatusBar } from "./live-status-bar.tsx"
 import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
 import { useHistory } from "../../tools/actions/use-history.ts"
 import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
 
 const settleMillis = 500
 
@@ -26,5 +27,12 @@ export function TimeBar(): ReactNode {
   }, [isNeeded])
   if (isLive) return <LiveStatusBar />
   if (showsExperiment) return null
-  return <Boundary>{(isOpen || isNeeded) && <Timeline menus={<LectureButton />} />}</Boundary>
+  // An embed may have no tabs with which to leave the History view.
+  const menus = (
+    <>
+      {!isEmbedded && <HistoryButton />}
+      <LectureButton />
+    </>
+  )
+  return <Boundary>{(isOpen || isNeeded) && <Timeline menus={menus} />}</Boundary>
 }

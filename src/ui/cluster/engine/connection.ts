@@ -249,7 +249,7 @@ export const compare = async (branch: number): Promise<Compared | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "compare", id, branch }))
 
 /** Lists what changed between two moments of the current branch. */
-export const listChanges = async (from: Micros, to: Micros): Promise<ChangesListed | undefined> =>
+export const listChanges = async (from: Micros | undefined, to: Micros): Promise<ChangesListed | undefined> =>
   handle && pendingRequests.request(handle, (id) => ({ type: "changes/list", id, from, to }))
 
 /** Lists what may have been at fault in the incident that has ended. */

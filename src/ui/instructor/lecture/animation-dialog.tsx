@@ -5,7 +5,7 @@ import { headStart } from "../../../worker/protocol/time.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { openLectureDialog, startLectureTask } from "../../view-state/lecture.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { Window } from "../../widgets/window.tsx"
 import { SelectField } from "./fields.tsx"
 import { precedes } from "./playback.ts"
@@ -30,7 +30,7 @@ function choicesOf(t: Text) {
   ]
   const from = moments[0] ?? (now < end ? here : beginning)
   return {
-    options: named.map(([place, name]) => [place, `${name} (${elapsedText(place.at)})`] as const),
+    options: named.map(([place, name]) => [place, `${name} (${timeText(place.at)})`] as const),
     from,
     to: moments.findLast((moment) => moment.at > from.at && precedes(from, moment)) ?? last,
   }

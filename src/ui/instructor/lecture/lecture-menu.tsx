@@ -4,7 +4,7 @@ import { lectureActions } from "../../tools/actions/lecture-actions.ts"
 import { menuAction } from "../../tools/actions/page-actions.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import type { MenuProps } from "../../widgets/menu-button.tsx"
 import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
 import { Menu, MenuHeading } from "../../widgets/menu.tsx"
@@ -23,7 +23,7 @@ export function LectureItems(): ReactNode {
         <Dropdown.Item key={i} className={itemStyle} onSelect={() => visitMoment(moment)} data-testid="moment">
           <span className="w-4 shrink-0 text-muted">{i + 1}</span>
           <span className="min-w-0 flex-1 truncate">{nameOf(moment, i)}</span>
-          <span className="font-mono text-tiny text-muted">{elapsedText(moment.at)}</span>
+          <span className="font-mono text-tiny text-muted">{timeText(moment.at)}</span>
         </Dropdown.Item>
       ))}
     </>

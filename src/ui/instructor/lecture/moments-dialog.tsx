@@ -5,7 +5,7 @@ import { pace, setMoments } from "../../cluster/engine/connection.ts"
 import { refuse, useWorld, world } from "../../cluster/engine/world.ts"
 import { openLectureDialog, startLectureTask } from "../../view-state/lecture.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { IconButton } from "../../widgets/icon-button.tsx"
 import { Window } from "../../widgets/window.tsx"
 import { recaptured, withNewMoment, type Editing } from "./edit.ts"
@@ -130,7 +130,7 @@ function MomentList({ moments, selected, select }: Editing & { readonly select: 
             <span className="grid min-w-0 flex-1">
               <span className="truncate">{nameOf(moment, i)}</span>
               <span className="truncate text-tiny font-normal text-muted">
-                {elapsedText(moment.at)}
+                {timeText(moment.at)}
                 {hasBranches && ` · ${branches?.find(({ id }) => id === moment.branch)?.name}`}
               </span>
             </span>

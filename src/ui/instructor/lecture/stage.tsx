@@ -7,7 +7,7 @@ import { useWorld, world } from "../../cluster/engine/world.ts"
 import { moveCamera } from "../../view-state/diagram-focus.ts"
 import { type LectureTask, setLectureZoom, endLecture } from "../../view-state/lecture.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { Controls } from "./controls.tsx"
 import { startExport } from "./export/start.ts"
 import { onLectureKey } from "./keys.ts"
@@ -28,7 +28,7 @@ const slide = { width: 1200, height: 675 }
 export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
   const t = useText()
   const { title, terminal, prediction, showsNotes, isBlank, status } = useStage((state) => state)
-  const elapsed = useWorld(({ now }) => elapsedText(now))
+  const time = useWorld(({ now }) => timeText(now))
   const root = useRef<HTMLDivElement>(null)
   const isLecture = task.type === "lecture"
   useLayoutEffect(() => watchZoom(root.current?.parentElement), [])
@@ -62,7 +62,7 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
         >
           {title}
         </h2>
-        <span className="font-mono text-[0.9em] text-muted">{elapsed}</span>
+        <span className="font-mono text-[0.9em] text-muted">{time}</span>
         {isLecture && <Controls />}
       </header>
       <TerminalPanel />

@@ -1,11 +1,11 @@
 import { useState, type ReactNode } from "react"
 import type { TaskListView } from "../../../worker/protocol/scenario.ts"
-import { minutes, never, type Micros } from "../../../core/base/time.ts"
+import { minutes, never } from "../../../core/base/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { occasionOf } from "./exam-occasion.ts"
 import { speechText } from "../../widgets/speech-text.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { countdownText } from "../../platform/time.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { TimeWarning, warningMinutes } from "../../widgets/time-warning.tsx"
 import { submitTasks } from "./runner/actions.ts"
@@ -14,9 +14,7 @@ import { submitTasks } from "./runner/actions.ts"
 export function TaskClock({ list: { name, deadline, submittedAt } }: { readonly list: TaskListView }): ReactNode {
   const t = useText()
   const [isConfirming, setConfirming] = useState(false)
-  const time = useWorld(({ now }) =>
-    deadline === never ? undefined : elapsedText(Math.max(0, deadline - now) as Micros).slice(1),
-  )
+  const time = useWorld(({ now }) => (deadline === never ? undefined : countdownText(deadline - now)))
   const minutesLeft = useWorld(({ now }) => (deadline === never ? 0 : Math.ceil((deadline - now) / minutes(1))))
   const warning = useWorld(({ now }) => warningMinutes((deadline - now) / 1_000_000))
   const isPaused = useWorld(({ playing }) => !playing)

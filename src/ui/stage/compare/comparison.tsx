@@ -5,13 +5,14 @@ import { useWorld, world } from "../../cluster/engine/world.ts"
 import { pageActions } from "../../tools/actions/page-actions.ts"
 import { PageOffer } from "../../tools/actions/page-button.tsx"
 import { useText } from "../../widgets/text.ts"
-import { clockText, elapsedText } from "../../platform/time.ts"
+import { clockText } from "../../platform/time.ts"
 import { Waiting } from "../../widgets/waiting.tsx"
 import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
 import { Differences } from "./differences.tsx"
 import { seconds } from "../../../core/base/time.ts"
 import { RunFigure } from "../../widgets/run-figure/run-figure.tsx"
 import type { Run } from "../../widgets/run-figure/run-finding.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 
 /**
  * Compares the current branch of the simulation's history with another at the same simulated time: their ready Pods
@@ -120,7 +121,7 @@ function Histories({
         run={runOf(0)}
         first={runOf(1)}
         sinceFork={{ from: forkedAt / seconds(1), until: at / seconds(1) }}
-        clock={{ timeText: (time) => elapsedText(seconds(time)) }}
+        clock={{ timeText: (time) => timeText(seconds(time)) }}
         fills
       />
     </section>

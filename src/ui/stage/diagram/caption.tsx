@@ -1,7 +1,7 @@
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { formatLine } from "../../../messages/format.ts"
 import { useSettings } from "../../view-state/settings.ts"
-import { useTimeText } from "../../cluster/engine/use-time-text.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { useCaption } from "./captions.ts"
 import { Hint } from "./hint.tsx"
 import { useShowsHint } from "./use-shows-hint.ts"
@@ -68,7 +68,6 @@ export function CaptionStrip({ hasHint = true }: { readonly hasHint?: boolean })
 const withoutMessage = (line: EventLogLine): EventLogLine => ({ ...line, about: { ...line.about, message: "" } })
 
 function CaptionText({ line }: { readonly line: EventLogLine }) {
-  const timeText = useTimeText()
   const { who, what } = formatLine(line.say === "pod/waiting" ? withoutMessage(line) : line)
   if (line.say === "play/said") return String(line.about["text"])
   return (

@@ -5,6 +5,7 @@ import { requestDiagram } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { useDirection, useDisplay } from "./direction.ts"
+import { useHistoryRange } from "./history/use-history-range.ts"
 import { usePlacement } from "./placement.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import type { DiagramView } from "../../../teaching/lessons/contract.ts"
@@ -50,7 +51,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const withoutPods = useIsLarge() && view === "cluster"
   const include = useDirection(useShallow(({ display }) => display.include))
   const withImages = useDirection(({ display }) => display.facts.includes("images"))
-  const historyRange = useDiagramView((state) => state.historyRange)
+  const historyRange = useHistoryRange()
   const metrics = useMetricsRequest()
   useEffect(
     () =>

@@ -3,7 +3,7 @@ import type { ComponentType, ReactNode } from "react"
 import { OtherBranchContext } from "./scene.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
 
 /** One view of two branches at the same simulated time. Actions apply to the current branch, on the left. */
@@ -63,14 +63,14 @@ function Half({
   readonly control?: ReactNode
   readonly children: ReactNode
 }) {
-  const elapsed = useWorld(({ now }) => elapsedText(now))
+  const time = useWorld(({ now }) => timeText(now))
   return (
     <section aria-label={title} data-testid={testId} className="flex min-w-0 flex-col">
       <div className="flex h-6 shrink-0 items-center gap-1.5 bg-surface px-2 text-small">
         <GitBranch size={13} aria-hidden="true" />
         <strong className="truncate font-semibold">{title}</strong>
         {control}
-        <span className="ml-auto text-muted">{elapsed}</span>
+        <span className="ml-auto text-muted">{time}</span>
       </div>
       <div className="min-h-0 flex-1">{children}</div>
     </section>

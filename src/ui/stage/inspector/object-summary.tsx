@@ -4,7 +4,7 @@ import type { PodView, ResourceView } from "../../../worker/protocol/protocol.ts
 import { useWorld } from "../../cluster/engine/world.ts"
 import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { timeText } from "../../cluster/engine/time-text.ts"
 import { flowTo } from "../../tools/traffic/service-rates.ts"
 import { Hops } from "../../tools/traffic/hops.tsx"
 import { statusIcon } from "../../widgets/status-icon.tsx"
@@ -279,7 +279,7 @@ function ObjectEvents({ id }: { readonly id: string }) {
       <ol className="grid gap-1" data-testid="told">
         {lines.map((line) => (
           <li key={line.id} className="flex gap-2 text-small">
-            <span className="shrink-0 font-mono text-tiny leading-4 text-muted">{elapsedText(line.at)}</span>
+            <span className="shrink-0 font-mono text-tiny leading-4 text-muted">{timeText(line.at)}</span>
             <span className="min-w-0 flex-1 break-words">{lineText(line)}</span>
             {line.event !== 0 && (
               <WhyButton of={t("why>ask>event", { line: lineText(line) })} onAsk={() => askLine(line)} />

@@ -8,14 +8,15 @@ import { barButton } from "../../widgets/bar-button.tsx"
 
 const BranchesWindow = lazyComponent(async () => (await import("./branches-window.tsx")).BranchesWindow)
 
-/** The button that shows the name of the history's current branch, and opens the list of all branches. */
+/** The button that names the current branch, and opens the list of all. It appears with the second branch. */
 export function Branches() {
   const t = useText()
   const [button, setButton] = useState<HTMLElement | null>(null)
   const open = useSettings(({ branchesOpen }) => branchesOpen)
   const name = useWorld(({ timeline, branch }) => timeline?.branches.find(({ id }) => id === branch)?.name)
   const count = useWorld(({ timeline }) => timeline?.branches.length ?? 0)
-  if (name === undefined) return null
+  // Once shown, the button stays, so that the focus can return to it.
+  if (name === undefined || (count < 2 && !open && !button)) return null
   return (
     <>
       <button
@@ -36,7 +37,7 @@ export function Branches() {
           className={count > 1 ? "text-accent" : "text-muted"}
         />
         <span className="compact:sr-only">{t("branches>title")}</span>{" "}
-        <span className={count > 1 ? "max-w-56 truncate font-medium @max-[900px]:sr-only" : "sr-only"}>{name}</span>
+        <span className={count > 1 ? "max-w-56 truncate font-medium @max-[1200px]:sr-only" : "sr-only"}>{name}</span>
         {count > 1 && <span className="text-tiny text-muted">{count}</span>}
       </button>
       {open && button && <BranchesWindow button={button} />}

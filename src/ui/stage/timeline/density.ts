@@ -1,5 +1,5 @@
-import type { Micros } from "../../../core/base/time.ts"
 import type { TimelineView } from "../../../worker/protocol/time.ts"
+import { positionOf, type TrackScale } from "../../tools/actions/timeline-scale.ts"
 
 /** The width of a bar, wide enough to be visible. */
 const barPixels = 4
@@ -10,15 +10,18 @@ const barPixels = 4
  */
 export function densityOf(
   { widthMicros, counts }: TimelineView["activity"],
-  span: Micros,
+  scale: TrackScale,
   pixels: number,
 ): readonly number[] {
   const bars = Array.from({ length: Math.max(1, Math.floor(pixels / barPixels)) }, () => 0)
   counts.forEach((count, i) => {
     // Each count covers `widthMicros` of time. If that is wider than a bar, spread the count over the bars that it
     // covers.
-    const from = Math.min(bars.length - 1, Math.floor(((i * widthMicros) / span) * bars.length))
-    const to = Math.min(bars.length, Math.max(from + 1, Math.round((((i + 1) * widthMicros) / span) * bars.length)))
+    const from = Math.min(bars.length - 1, Math.floor(positionOf(i * widthMicros, scale) * bars.length))
+    const to = Math.min(
+      bars.length,
+      Math.max(from + 1, Math.round(positionOf((i + 1) * widthMicros, scale) * bars.length)),
+    )
     for (let bar = from; bar < to; bar++) bars[bar] = (bars[bar] ?? 0) + count / (to - from)
   })
   const most = Math.max(...bars)

@@ -1,18 +1,18 @@
 import { SkipForward } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import type { ReactNode } from "react"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { pageActions } from "../../tools/actions/page-actions.ts"
-import { useScrub } from "../../tools/actions/scrub.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { barButton, BarMenu } from "../../widgets/bar-button.tsx"
 import { useText } from "../../widgets/text.ts"
-import { elapsedText } from "../../platform/time.ts"
+import { StripSlot } from "../../widgets/slot.tsx"
+import { TimeReadout } from "./time-readout.tsx"
 import { Branches } from "./branches.tsx"
-import { grouped, speedText } from "../../view-state/speed.ts"
+import { speedText } from "../../view-state/speed.ts"
 import { Track } from "./track.tsx"
 
 const SpeedMenu = lazyComponent(async () => (await import("./time-menus.tsx")).SpeedMenu)
-const MoreMenu = lazyComponent(async () => (await import("./time-menus.tsx")).MoreMenu)
+const HistoryMenu = lazyComponent(async () => (await import("./time-menus.tsx")).HistoryMenu)
 
 /** The time controls and the track. `playback` is for a layout whose header has no Pause button. */
 export function Timeline({ playback, menus }: { readonly playback?: ReactNode; readonly menus?: ReactNode }) {
@@ -21,6 +21,7 @@ export function Timeline({ playback, menus }: { readonly playback?: ReactNode; r
   const skipping = useWorld((state) => state.skipping)
   return (
     <div className="@container shrink-0">
+      <StripSlot.Place className="@container/diagram bg-canvas" />
       <section
         aria-label={t("timeline>title")}
         className="relative flex h-11 shrink-0 items-center gap-1 border-t border-line bg-surface px-2 compact:h-9 compact:gap-0 compact:px-1 @max-[560px]:!h-auto @max-[560px]:flex-wrap @max-[560px]:pb-1"
@@ -40,15 +41,13 @@ export function Timeline({ playback, menus }: { readonly playback?: ReactNode; r
           <SkipForward size={14} aria-hidden="true" className="text-muted compact:hidden" />
           {t("timeline>next")}
         </button>
-        <BarMenu menu={MoreMenu} disabled={!ready} data-testid="time-menu">
-          {t("timeline>more")}
-        </BarMenu>
-        <ActualSpeed />
-        <Track className="mx-3 h-full compact:mx-2 @max-[560px]:order-first @max-[560px]:mx-1 @max-[560px]:h-9 @max-[560px]:basis-[calc(100%-116px)]" />
-        <EventNumber />
-        <Elapsed />
-        {menus}
-        <Branches />
+        <Track className="mx-3 h-full compact:mx-2 @max-[560px]:-order-1 @max-[560px]:mr-2 @max-[560px]:ml-0 @max-[560px]:h-9 @max-[560px]:basis-[calc(100%-96px)]" />
+        {/* As wide as the summary beside the History strip, whose lanes end where the track does. */}
+        <div className="contents shrink-0 items-center gap-1 @min-[600px]:flex @min-[600px]:min-w-45">
+          <TimeReadout />
+          {menus}
+          <Branches />
+        </div>
       </section>
     </div>
   )
@@ -73,72 +72,11 @@ function Speed({ ready }: { readonly ready: boolean }) {
   )
 }
 
-/**
- * Shows that the simulation is fast-forwarding (`skipping`), or its actual speed if the engine cannot reach the
- * selected one. Otherwise it renders nothing.
- */
-function ActualSpeed() {
+export function HistoryButton(): ReactNode {
   const t = useText()
-  const words = useWorld(({ skipping, playing, following, actualSpeed, speed }) => {
-    if (skipping) return "skipping"
-    if (following.on) return ""
-    return playing && speed > 1 && actualSpeed > 0 && actualSpeed < 0.8 * speed
-      ? speedText(Math.max(1, Math.round(actualSpeed)))
-      : ""
-  })
-  if (words === "") return null
   return (
-    <span className="text-small text-muted @max-[760px]:hidden">
-      {words === "skipping" ? t("timeline>skipping") : t("timeline>reached", { speed: words })}
-    </span>
-  )
-}
-
-/** Whether the simulation plays, or did when a drag began. Wider labels would shrink the track under the pointer. */
-function usePlayingUntilDrop(): boolean {
-  const playing = useWorld((state) => state.playing)
-  const dragging = useScrub((state) => state.dragging)
-  const [shown, setShown] = useState(playing)
-  if (!dragging && shown !== playing) setShown(playing)
-  return shown
-}
-
-/**
- * The number of events that the simulation has handled. It is shown while paused, so that the user can see each single
- * step take effect.
- */
-function EventNumber() {
-  const t = useText()
-  const playing = usePlayingUntilDrop()
-  const number = useWorld(({ skipping, booted, eventsHandled }) =>
-    playing || skipping || !booted ? undefined : eventsHandled,
-  )
-  if (number === undefined) return null
-  return (
-    <span
-      className="font-mono text-small text-muted compact:hidden @max-[800px]:hidden"
-      title={t("timeline>eventHint")}
-      data-testid="event-number"
-    >
-      {t("timeline>event", { number: grouped(number) })}
-    </span>
-  )
-}
-
-/** The elapsed time, with as many decimals as are readable at the current speed. */
-function Elapsed() {
-  const t = useText()
-  const playing = usePlayingUntilDrop()
-  const shown = useWorld(({ now, following, speed }) =>
-    elapsedText(now, !playing || following.on || speed < 0.02 ? 6 : speed < 1 ? 1 : 0),
-  )
-  return (
-    <span
-      className="ml-auto px-1 text-right font-mono text-small tabular-nums compact:text-tiny @max-[560px]:order-first @max-[560px]:w-[100px]"
-      title={t("timeline>elapsed")}
-      data-testid="elapsed"
-    >
-      {shown}
-    </span>
+    <BarMenu menu={HistoryMenu} data-testid="history-menu">
+      {t("time>history")}
+    </BarMenu>
   )
 }

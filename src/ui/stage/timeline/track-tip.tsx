@@ -1,11 +1,10 @@
-import type { Micros } from "../../../core/base/time.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { lineText } from "../../../messages/format.ts"
 import { useText } from "../../widgets/text.ts"
-import { clockText, elapsedText, spanText } from "../../platform/time.ts"
+import { clockText, spanText } from "../../platform/time.ts"
 import { MarkIcon } from "./mark-icon.tsx"
 import { categoryOf, type MarkGroup } from "../../tools/actions/timeline-marks.ts"
-import { timeAt } from "../../tools/actions/timeline-scale.ts"
+import { timeAt, type TrackScale } from "../../tools/actions/timeline-scale.ts"
 
 /** The timeline's markers within this distance of the pointer are listed in the tooltip. */
 const nearPixels = 9
@@ -14,20 +13,20 @@ const listedMax = 4
 interface Props {
   /** The pointer's position, from 0 to 1. */
   readonly at: number | undefined
-  readonly span: Micros
+  readonly scale: TrackScale
   readonly places: readonly MarkGroup[]
   readonly pixels: number
 }
 
 /** The tooltip with the time under the pointer and the events near it. */
-export function TrackTip({ at, span, places, pixels }: Props) {
+export function TrackTip({ at, scale, places, pixels }: Props) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const end = useWorld((state) => (at === undefined ? undefined : state.end))
   const now = useWorld((state) => (at === undefined ? undefined : state.now))
   if (at === undefined || end === undefined || now === undefined) return null
   const near = places.filter((place) => Math.abs(place.at - at) * pixels <= nearPixels).flatMap(({ lines }) => lines)
-  const time = timeAt(at, span, end)
+  const time = timeAt(at, scale, end)
   const listed = near.slice(0, listedMax)
   return (
     <div
@@ -38,7 +37,6 @@ export function TrackTip({ at, span, places, pixels }: Props) {
     >
       <div className="flex items-baseline gap-2 font-mono text-small">
         <span className="font-medium">{clockText(epoch, time)}</span>
-        <span className="text-muted">{elapsedText(time)}</span>
         {time >= end ? <span className="font-sans text-tiny text-muted">{t("time>present")}</span> : null}
       </div>
       {listed.map((line) => (

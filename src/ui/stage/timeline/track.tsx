@@ -8,7 +8,6 @@ import {
   type RefObject,
 } from "react"
 import type { Micros } from "../../../core/base/time.ts"
-import { useTimeText } from "../../cluster/engine/use-time-text.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText, spanText } from "../../platform/time.ts"
@@ -16,9 +15,12 @@ import { densityOf } from "./density.ts"
 import { MarkIcon } from "./mark-icon.tsx"
 import { MomentFlags } from "./moment-flags.tsx"
 import { groupMarks, type MarkGroup } from "../../tools/actions/timeline-marks.ts"
-import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "../../tools/actions/timeline-scale.ts"
-import { startDrag, endDrag, scrub, scrubTo, playheadTime, useScrub } from "../../tools/actions/scrub.ts"
+import { timeAt, timeOfKey, positionOf, type TrackScale } from "../../tools/actions/timeline-scale.ts"
+import { startDrag, endDrag, scrub, scrubTo, playheadTime } from "../../tools/actions/scrub.ts"
 import { TrackTip } from "./track-tip.tsx"
+import { TrackAxis } from "./track-axis.tsx"
+import { useTrackScale } from "./use-track-scale.ts"
+import { useEdges } from "../../widgets/use-edges.ts"
 
 /** A click within this distance of a mark (the icon of a notable event) snaps to it. */
 const nearPixels = 7
@@ -29,15 +31,16 @@ const dragPixels = 3
 export function Track({ className = "" }: { readonly className?: string }) {
   const t = useText()
   const root = useRef<HTMLDivElement>(null)
-  const pixels = usePixels(root)
-  const span = useSpan()
+  const [edges, edgesRef] = useEdges()
+  const pixels = edges ? edges.right - edges.left : 600
+  const scale = useTrackScale(edges)
   const marks = useWorld((state) => state.marks)
-  const places = useMemo(() => groupMarks(marks, span, pixels), [marks, span, pixels])
-  const pointer = usePointer(root, span, places, pixels)
+  const places = useMemo(() => groupMarks(marks, scale, pixels), [marks, scale, pixels])
+  const pointer = usePointer(root, scale, places, pixels)
   const text = useValueText()
   const second = useWorld(({ now }) => Math.floor(now / 1_000_000))
   const endSecond = useWorld(({ end }) => Math.ceil(end / 1_000_000))
-  usePlayhead(root, span, pixels)
+  usePlayhead(root, scale, pixels)
   return (
     <div
       ref={root}
@@ -55,12 +58,13 @@ export function Track({ className = "" }: { readonly className?: string }) {
       data-testid="track"
       {...pointer.handlers}
     >
-      <Background span={span} pixels={pixels} />
-      <Density span={span} pixels={pixels} />
-      <Marks places={places} span={span} />
-      <MomentFlags span={span} />
+      <div ref={edgesRef} />
+      <Background scale={scale} pixels={pixels} />
+      <Density scale={scale} pixels={pixels} />
+      <Marks places={places} scale={scale} />
+      <MomentFlags scale={scale} />
       <Playhead />
-      <TrackTip at={pointer.hovered} span={span} places={places} pixels={pixels} />
+      <TrackTip at={pointer.hovered} scale={scale} places={places} pixels={pixels} />
       <span id="track-hint" hidden>
         {t("time>trackHint")}
       </span>
@@ -78,28 +82,10 @@ function onKeyDown(event: KeyboardEvent): void {
   scrubTo(to)
 }
 
-function usePixels(root: RefObject<HTMLElement | null>): number {
-  const [pixels, setPixels] = useState(600)
-  useLayoutEffect(() => {
-    const element = root.current
-    if (!element) return undefined
-    const observer = new ResizeObserver(() => setPixels(Math.max(1, element.clientWidth)))
-    observer.observe(element)
-    return () => observer.disconnect()
-  }, [root])
-  return pixels
-}
-
-/** The track's range, which stays fixed during a drag. */
-function useSpan(): Micros {
-  const span = useWorld(({ end }) => spanOf(end))
-  return useScrub(({ fixedSpan }) => fixedSpan) ?? span
-}
-
 /** Moves the playhead in whole pixels, without re-rendering anything else. */
-function usePlayhead(root: RefObject<HTMLElement | null>, span: Micros, pixels: number): void {
+function usePlayhead(root: RefObject<HTMLElement | null>, scale: TrackScale, pixels: number): void {
   useLayoutEffect(() => {
-    const at = (time: Micros): string => String(Math.round(positionOf(time, span) * pixels) / pixels)
+    const at = (time: Micros): string => String(Math.round(positionOf(time, scale) * pixels) / pixels)
     const place = (): void => {
       root.current?.style.setProperty("--hand", at(playheadTime()))
       root.current?.style.setProperty("--present", at(world.getState().end))
@@ -107,7 +93,7 @@ function usePlayhead(root: RefObject<HTMLElement | null>, span: Micros, pixels: 
     place()
     const ends = [world.subscribe(place), scrub.subscribe(place)]
     return () => ends.forEach((end) => end())
-  }, [root, span, pixels])
+  }, [root, scale, pixels])
 }
 
 /** The slider's accessible value. It is rounded to seconds, because the time changes with every frame. */
@@ -127,7 +113,12 @@ function useValueText(): string {
 const wholeSeconds = (span: number): number => Math.round(span / 1_000_000) * 1_000_000
 
 /** Pointer handling: a click snaps to a nearby mark, and a drag follows the pointer. */
-function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: readonly MarkGroup[], pixels: number) {
+function usePointer(
+  root: RefObject<HTMLElement | null>,
+  scale: TrackScale,
+  places: readonly MarkGroup[],
+  pixels: number,
+) {
   const [hovered, setHovered] = useState<number | undefined>()
   const pressed = useRef<{ readonly x: number; dragged: boolean } | undefined>(undefined)
   const placeAt = ({ clientX }: PointerEvent): number => {
@@ -139,10 +130,10 @@ function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: r
     const { moments, branch } = world.getState()
     // A moment's flag lies to the right of its time.
     const flag = moments.findLast((moment) => {
-      const offset = (place - positionOf(moment.at, span)) * pixels
+      const offset = (place - positionOf(moment.at, scale)) * pixels
       return snap && moment.branch === branch && offset >= 0 && offset <= 2 * nearPixels
     })
-    scrubTo(flag?.at ?? near?.line.at ?? timeAt(place, span, world.getState().end))
+    scrubTo(flag?.at ?? near?.line.at ?? timeAt(place, scale, world.getState().end))
   }
   const end = (): void => {
     pressed.current = undefined
@@ -152,7 +143,7 @@ function usePointer(root: RefObject<HTMLElement | null>, span: Micros, places: r
     if (event.button !== 0 || !world.getState().booted) return
     event.currentTarget.setPointerCapture(event.pointerId)
     pressed.current = { x: event.clientX, dragged: false }
-    startDrag(span)
+    startDrag(scale)
     setHovered(placeAt(event))
     go(placeAt(event), true)
   }
@@ -197,10 +188,9 @@ function nearestMark(places: readonly MarkGroup[], place: number, pixels: number
  * The track's background: the past, the future, the range whose event log lines were dropped, the point where this
  * branch forked, and the tick labels.
  */
-function Background({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
+function Background({ scale, pixels }: { readonly scale: TrackScale; readonly pixels: number }) {
   const t = useText()
   const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
-  const timeText = useTimeText()
   const dropped = useWorld(({ timeline }) => timeline?.dropped)
   const forkedAt = useWorld(
     ({ timeline, branch }) =>
@@ -209,55 +199,46 @@ function Background({ span, pixels }: { readonly span: Micros; readonly pixels: 
   return (
     <div aria-hidden="true" className="absolute inset-0">
       <div
-        className="absolute inset-x-0 top-[3px] bottom-[14px] rounded-[3px] bg-track/35 compact:bottom-[3px]"
+        className="absolute inset-x-0 top-[3px] bottom-[14px] rounded-[3px] bg-track/35"
         style={{ clipPath: "inset(0 calc((1 - var(--present)) * 100%) 0 0)" }}
       />
       <div
-        className="hatched absolute inset-x-0 top-[3px] bottom-[14px] rounded-[3px] opacity-50 compact:bottom-[3px]"
+        className="hatched absolute inset-x-0 top-[3px] bottom-[14px] rounded-[3px] opacity-50"
         style={{ clipPath: "inset(0 0 0 calc(var(--present) * 100%))" }}
       />
       {dropped && (
         <div
-          className="hatched absolute top-[3px] bottom-[14px] left-0 rounded-l-[3px] border-r border-dashed border-line-strong compact:bottom-[3px]"
-          style={{ width: `${positionOf(dropped.until, span) * 100}%` }}
+          className="hatched absolute top-[3px] bottom-[14px] left-0 rounded-l-[3px] border-r border-dashed border-line-strong"
+          style={{ width: `${positionOf(dropped.until, scale) * 100}%` }}
           title={t("time>forgotten", { clock: clockText(epoch, dropped.until), lines: dropped.lines })}
           data-testid="forgotten"
         />
       )}
       {forkedAt !== undefined && (
         <div
-          className="absolute top-[3px] bottom-[14px] border-l border-dashed border-accent compact:bottom-[3px]"
-          style={{ left: `${positionOf(forkedAt, span) * 100}%` }}
+          className="absolute top-[3px] bottom-[14px] border-l border-dashed border-accent"
+          style={{ left: `${positionOf(forkedAt, scale) * 100}%` }}
           data-testid="forked-at"
         />
       )}
-      {ticksOf(span, pixels).map((at) => (
-        <span
-          key={at}
-          className="absolute bottom-px -translate-x-1/2 text-tiny leading-[13px] whitespace-nowrap text-muted compact:hidden"
-          style={{ left: `${positionOf(at, span) * 100}%` }}
-          hidden={positionOf(at, span) > 0.97}
-        >
-          {timeText(at)}
-        </span>
-      ))}
+      <TrackAxis scale={scale} pixels={pixels} />
     </div>
   )
 }
 
-function Density({ span, pixels }: { readonly span: Micros; readonly pixels: number }) {
+function Density({ scale, pixels }: { readonly scale: TrackScale; readonly pixels: number }) {
   const activity = useWorld(({ timeline }) => timeline?.activity)
   const path = useMemo(() => {
     if (!activity) return ""
-    const heights = densityOf(activity, span, pixels)
+    const heights = densityOf(activity, scale, pixels)
     const width = 100 / heights.length
     return heights
       .map((height, i) =>
         height === 0 ? "" : `M${(i * width).toFixed(3)} 1v${(-height).toFixed(3)}h${(width * 0.7).toFixed(3)}V1z`,
       )
       .join("")
-  }, [activity, span, pixels])
-  const look = "absolute inset-x-0 bottom-[14px] h-[15px] w-full text-muted compact:bottom-[3px] compact:h-[14px]"
+  }, [activity, scale, pixels])
+  const look = "absolute inset-x-0 bottom-[14px] h-[15px] w-full text-muted compact:h-2"
   return (
     <>
       <svg
@@ -283,8 +264,8 @@ function Density({ span, pixels }: { readonly span: Micros; readonly pixels: num
 }
 
 /** The marks. Those after the current time are dimmed. */
-function Marks({ places, span }: { readonly places: readonly MarkGroup[]; readonly span: Micros }) {
-  const now = useWorld(({ now: at, end }) => (at < end ? Math.floor(positionOf(at, span) * 1_000) : 1_001))
+function Marks({ places, scale }: { readonly places: readonly MarkGroup[]; readonly scale: TrackScale }) {
+  const now = useWorld(({ now: at, end }) => (at < end ? Math.floor(positionOf(at, scale) * 1_000) : 1_001))
   return (
     <div aria-hidden="true" className="absolute inset-0" data-testid="marks">
       {places.map(({ at, sort, line, lines }) => (
@@ -311,7 +292,7 @@ function Playhead() {
       {history && (
         <div
           aria-hidden="true"
-          className="absolute top-[3px] bottom-[14px] w-0 border-l border-line-strong compact:bottom-[3px]"
+          className="absolute top-[3px] bottom-[14px] w-0 border-l border-line-strong"
           style={{ left: "calc(var(--present) * 100%)" }}
         >
           <span className="absolute -bottom-[3px] -left-[3.5px] size-1.5 rounded-full bg-line-strong" />
@@ -319,7 +300,7 @@ function Playhead() {
       )}
       <div
         aria-hidden="true"
-        className="pointer-events-none absolute top-0 bottom-[11px] w-0 compact:bottom-0"
+        className="pointer-events-none absolute top-0 bottom-[11px] w-0"
         style={{ left: "calc(var(--hand) * 100%)" }}
         data-testid="hand"
       >

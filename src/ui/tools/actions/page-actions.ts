@@ -10,6 +10,7 @@ import {
   Command,
   CornerUpLeft,
   Crosshair,
+  Diff,
   FlaskConical,
   FolderOpen,
   Footprints,
@@ -67,6 +68,7 @@ import {
 } from "../../view-state/settings.ts"
 import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { continueHere, toNext, toPresent, toPrevious } from "./scrub.ts"
+import { offersChanges, showChanges } from "./show-changes.ts"
 import { lastUndoable, undo } from "./undo.ts"
 import { typedAhead } from "../../platform/typed-ahead.ts"
 import { manualUrl } from "../../platform/site-url.ts"
@@ -131,6 +133,12 @@ export const pageActions = {
     key: "b",
     does: "help>press>branches",
     run: () => setBranchesOpen(true),
+  },
+  changes: {
+    icon: Diff,
+    does: "changes>title",
+    isPossible: () => !isEmbedded && offersChanges(world.getState()),
+    run: () => showChanges(),
   },
   whatIf: {
     icon: FlaskConical,

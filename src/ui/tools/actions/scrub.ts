@@ -6,14 +6,15 @@ import { inHistory, world } from "../../cluster/engine/world.ts"
 import { markAfter, markBefore } from "./timeline-marks.ts"
 import { currentScreen } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
+import type { TrackScale } from "./timeline-scale.ts"
 
 /** The state of the timeline's playhead while the user moves it (scrubbing). The diagram follows it slightly later. */
 interface Scrub {
   /** The time requested last; undefined once it is shown. */
   readonly target: Micros | undefined
   readonly dragging: boolean
-  /** The track's range when the drag began. It stays fixed until the drag ends. */
-  readonly fixedSpan: Micros | undefined
+  /** The track's scale when the drag began. It stays fixed until the drag ends. */
+  readonly fixedScale: TrackScale | undefined
 }
 
 /**
@@ -22,7 +23,7 @@ interface Scrub {
  */
 const framesMost = 2
 
-export const scrub = createStore<Scrub>()(() => ({ target: undefined, dragging: false, fixedSpan: undefined }))
+export const scrub = createStore<Scrub>()(() => ({ target: undefined, dragging: false, fixedScale: undefined }))
 
 export const useScrub = <T>(select: (state: Scrub) => T): T => useStore(scrub, select)
 
@@ -64,8 +65,8 @@ export function scrubTo(time: Micros): void {
   })
 }
 
-export const startDrag = (fixedSpan: Micros): void => scrub.setState({ dragging: true, fixedSpan })
-export const endDrag = (): void => scrub.setState({ dragging: false, fixedSpan: undefined })
+export const startDrag = (fixedScale: TrackScale): void => scrub.setState({ dragging: true, fixedScale })
+export const endDrag = (): void => scrub.setState({ dragging: false, fixedScale: undefined })
 
 /** The scrub target, or else the current time. */
 export const playheadTime = (): Micros => scrub.getState().target ?? world.getState().now

@@ -1,4 +1,4 @@
-import { micros, minutes, plus, type Micros } from "../../../core/base/time.ts"
+import { micros, plus, type Micros } from "../../../core/base/time.ts"
 import { setupTime } from "../../../worker/protocol/changes.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { headStart } from "../../../worker/protocol/time.ts"
@@ -8,8 +8,6 @@ import { announce } from "../../platform/announce.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { compareMoments, showView, type ComparedMoments } from "../../view-state/diagram-view.ts"
 import { showSheet } from "../../view-state/settings.ts"
-
-const defaultSpan = minutes(5)
 
 /** A served cluster keeps no past. */
 export const offersChanges = ({ policy }: Pick<World, "policy">): boolean => !isLive && policy.can.seeChanges
@@ -24,14 +22,17 @@ export const healthyTimeOf = ({ begunAt, startedAt = begunAt }: ScenarioRunView)
 function defaultMoments(state: World): ComparedMoments {
   const { now, end, scenarioRun } = state
   if (inHistory(state)) return { from: now, to: end }
-  const from = scenarioRun?.hasPast ? healthyTimeOf(scenarioRun) : Math.max(headStart, end - defaultSpan)
-  return { from: micros(Math.min(from, end)), to: end }
+  return { from: scenarioRun?.hasPast ? micros(Math.min(healthyTimeOf(scenarioRun), end)) : undefined, to: end }
 }
 
-/** Opens "What changed?". By default it compares the moment on the timeline, or else the recent past, with the present. */
-export function showChanges(moments: ComparedMoments = defaultMoments(world.getState())): void {
+function showInHistory(moments: ComparedMoments | undefined): void {
   compareMoments(moments)
   showView("history")
   showSheet("diagram")
   announce(translateMessage("incident>shownInDiagram"))
 }
+
+export const showHistory = (): void => showInHistory(undefined)
+
+/** Opens "What changed?". By default it compares the moment on the timeline, or else one before the outage, with the present. */
+export const showChanges = (moments: ComparedMoments = defaultMoments(world.getState())): void => showInHistory(moments)

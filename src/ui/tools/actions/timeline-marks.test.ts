@@ -2,6 +2,7 @@ import { expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { markAfter, markBefore, groupMarks, categoryOf } from "./timeline-marks.ts"
+import { trackScale } from "./timeline-scale.ts"
 
 const line = (id: number, at: number, tone: EventLogLine["tone"], say = ""): EventLogLine => ({
   id,
@@ -32,7 +33,7 @@ test("groups overlapping marks and shows the user's own first, then failures, wi
       line(5, 60.2, "warning"),
       line(6, 100, "normal"),
     ],
-    seconds(100),
+    trackScale(seconds(100)),
     500,
   )
   expect(marks.map(({ at, sort, line: { id }, lines }) => [at, sort, id, lines.length])).toEqual([
@@ -43,7 +44,7 @@ test("groups overlapping marks and shows the user's own first, then failures, wi
 })
 
 test("separates the same marks on a wider track", () => {
-  expect(groupMarks([line(1, 10, "learner"), line(2, 11, "warning")], seconds(100), 1_200)).toHaveLength(2)
+  expect(groupMarks([line(1, 10, "learner"), line(2, 11, "warning")], trackScale(seconds(100)), 1_200)).toHaveLength(2)
 })
 
 test("the previous and next marks exclude one at the given time", () => {

@@ -1,6 +1,6 @@
 import type { Micros } from "../../../core/base/time.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
-import { positionOf } from "./timeline-scale.ts"
+import { positionOf, type TrackScale } from "./timeline-scale.ts"
 
 /**
  * The category of a mark, which is a notable line of the event log shown on the timeline. The user's own actions are a
@@ -46,17 +46,17 @@ export function categoryOf({ tone, say }: Pick<EventLogLine, "tone" | "say">): M
  * Groups marks that would overlap on a track of this width. Each group shows its mark of the highest rank: the user's
  * own action if it has one, or else a failure, or else a change.
  */
-export function groupMarks(marks: readonly EventLogLine[], span: Micros, pixels: number): readonly MarkGroup[] {
+export function groupMarks(marks: readonly EventLogLine[], scale: TrackScale, pixels: number): readonly MarkGroup[] {
   const groups: { from: number; lines: EventLogLine[] }[] = []
   for (const line of marks) {
-    const at = positionOf(line.at, span) * pixels
+    const at = positionOf(line.at, scale) * pixels
     const last = groups.at(-1)
     if (last && at - last.from < minGapPixels) last.lines.push(line)
     else groups.push({ from: at, lines: [line] })
   }
   return groups.map(({ lines }) => {
     const line = lines.reduce((best, each) => (ranks[categoryOf(each)] > ranks[categoryOf(best)] ? each : best))
-    return { at: positionOf(line.at, span), sort: categoryOf(line), line, lines }
+    return { at: positionOf(line.at, scale), sort: categoryOf(line), line, lines }
   })
 }
 

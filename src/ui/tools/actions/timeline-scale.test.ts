@@ -1,30 +1,33 @@
 import { expect, test } from "vitest"
 import { micros, minutes, seconds } from "../../../core/base/time.ts"
 import { densityOf } from "../../stage/timeline/density.ts"
-import { timeAt, timeOfKey, positionOf, spanOf, ticksOf } from "./timeline-scale.ts"
+import { timeAt, timeOfKey, positionOf, spanOf, trackScale } from "./timeline-scale.ts"
 
 test("the present stays near the end of the track, which rarely grows", () => {
   const spans = new Set<number>()
   for (let second = 60; second <= 36_000; second += 7) {
     const span = spanOf(seconds(second))
     spans.add(span)
-    expect(positionOf(seconds(second), span)).toBeGreaterThan(0.75)
-    expect(positionOf(seconds(second), span)).toBeLessThan(1)
+    expect(positionOf(seconds(second), trackScale(span))).toBeGreaterThan(0.75)
+    expect(positionOf(seconds(second), trackScale(span))).toBeLessThan(1)
   }
   expect(spans.size).toBeLessThan(32)
 })
 
 test("converts between positions and times, never beyond the present", () => {
-  const span = minutes(10)
+  const span = trackScale(minutes(10))
   expect(positionOf(timeAt(0.25, span, minutes(8)), span)).toBe(0.25)
   expect(timeAt(0.95, span, minutes(8))).toBe(minutes(8))
   expect(timeAt(-0.1, span, minutes(8))).toBe(0)
 })
 
-test("ticks are round times with enough space between them", () => {
-  expect(ticksOf(seconds(100), 800)).toEqual([10, 20, 30, 40, 50, 60, 70, 80, 90, 100].map(seconds))
-  expect(ticksOf(minutes(37), 800)).toEqual([5, 10, 15, 20, 25, 30, 35].map(minutes))
-  expect(ticksOf(minutes(37), 20)).toEqual([])
+test("a chart's period gets most of the track, and every other time stays within reach", () => {
+  const scale = trackScale(seconds(1_000), { from: 400, until: 420 })
+  const times = [0, 200, 400, 410, 420, 1_000].map(seconds)
+  const positions = times.map((at) => positionOf(at, scale))
+  expect(positions).toEqual([0, 0.075, 0.15, 0.5, 0.85, 1])
+  expect(positions.map((position) => timeAt(position, scale, seconds(1_000)))).toEqual(times)
+  expect(trackScale(seconds(50), { from: 10, until: 100 })).toMatchObject({ left: 0.1, right: 1 })
 })
 
 test.each([
@@ -42,8 +45,10 @@ test.each([
 })
 
 test("density is the square root of activity for any bucket width, and idle time has no bars", () => {
-  expect(densityOf({ widthMicros: seconds(1), counts: [100, 0, 25, 0] }, seconds(4), 16)).toEqual([1, 0, 0.5, 0])
-  expect(densityOf({ widthMicros: seconds(2), counts: [100, 0] }, seconds(4), 16)).toEqual([1, 1, 0, 0])
-  expect(densityOf({ widthMicros: seconds(1), counts: [3, 3, 0, 0] }, seconds(4), 8)).toEqual([1, 0])
-  expect(densityOf({ widthMicros: seconds(1), counts: [0, 0] }, micros(2_000_000), 8)).toEqual([0, 0])
+  expect(densityOf({ widthMicros: seconds(1), counts: [100, 0, 25, 0] }, trackScale(seconds(4)), 16)).toEqual([
+    1, 0, 0.5, 0,
+  ])
+  expect(densityOf({ widthMicros: seconds(2), counts: [100, 0] }, trackScale(seconds(4)), 16)).toEqual([1, 1, 0, 0])
+  expect(densityOf({ widthMicros: seconds(1), counts: [3, 3, 0, 0] }, trackScale(seconds(4)), 8)).toEqual([1, 0])
+  expect(densityOf({ widthMicros: seconds(1), counts: [0, 0] }, trackScale(micros(2_000_000)), 8)).toEqual([0, 0])
 })

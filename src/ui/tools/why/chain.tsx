@@ -5,7 +5,7 @@ import { ToneMark } from "../../widgets/tone-mark.tsx"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { useText } from "../../widgets/text.ts"
-import { clockText, elapsedText } from "../../platform/time.ts"
+import { clockText } from "../../platform/time.ts"
 import { goToCause, selectSubject } from "./navigate.ts"
 
 /**
@@ -35,7 +35,7 @@ function SentenceView({ sentence }: { readonly sentence: Sentence }) {
     <div className="rounded-card border border-line bg-canvas">
       <button
         type="button"
-        title={isLive ? undefined : `${t("why>toMoment", { time })} (${elapsedText(sentence.at, 6)})`}
+        title={isLive ? undefined : t("why>toMoment", { time: clockText(epoch, sentence.at, 6) })}
         className="flex w-full gap-2 rounded-card px-2.5 py-1.5 text-left hover:bg-hover"
         onClick={() => goToCause(sentence.at, sentence.subject)}
         data-testid="sentence"

@@ -1,6 +1,7 @@
 import type { ClusterHistory, HistoryMark, Interval, Lane } from "../../../worker/protocol/history.ts"
 import type { TimeText } from "../../platform/time.ts"
 import type { TimeHandlers } from "./use-time-pointer.ts"
+import type { Edges } from "../../view-state/time-axis.ts"
 
 export interface HistoryChartProps extends TimeHandlers {
   readonly history: ClusterHistory
@@ -8,6 +9,8 @@ export interface HistoryChartProps extends TimeHandlers {
   readonly name?: string
   /** By default, the history's own interval. */
   readonly axis?: Interval
+  /** Set if the timeline draws the axis: where it begins and ends within this chart. */
+  readonly edges?: Edges | undefined
   readonly timeText?: TimeText
   /** The time to which the cluster is rewound. */
   readonly playhead?: number | undefined

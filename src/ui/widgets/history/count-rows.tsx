@@ -2,7 +2,7 @@ import { translateMessage as t } from "../../../messages/format.ts"
 import type { ReactNode } from "react"
 import { measureText, stackCountsText, withLeftOut } from "../../../messages/history-text.ts"
 import type { HistoryPlot, PodStack, RequestCount } from "../../../worker/protocol/history.ts"
-import { fitLabel, placeLabel } from "./labels.ts"
+import { fitLabel, labelWidth, placeLabel } from "./labels.ts"
 import { RowLabel } from "./lane-rows.tsx"
 import { requestTicks, tickLengths } from "./request-ticks.ts"
 import { barHeight } from "./rows.ts"
@@ -109,14 +109,23 @@ interface PlotProps {
   readonly height: number
 }
 
+/** An alert can fire above or below its threshold. The value at which it fired tells which. */
+function isBeyondThreshold({ alert, points }: HistoryPlot, value: number): boolean {
+  if (alert?.threshold === undefined) return false
+  const [, firing] = points.find(([at]) => at >= alert.firedAt) ?? points.at(-1) ?? []
+  return typeof firing === "number" && Math.sign(value - alert.threshold) === Math.sign(firing - alert.threshold)
+}
+
 export function PlotRow({ plot, peers, until, scale: { x, left, right }, height }: PlotProps): ReactNode {
-  const { label, unit, points } = plot
+  const { label, unit, points, alert } = plot
   // A short duration is given in milliseconds, so its unit belongs on the axis.
   const axisUnit = unit === "s" ? unit : ""
   const values = [plot, ...peers].flatMap((each) => each.points.flatMap(([, value]) => value ?? []))
   const low = Math.min(0, ...values)
-  const high = Math.max(0, ...values) || 1
-  const [top, bottom] = [20, height - 8]
+  const high = Math.max(0, alert?.threshold ?? 0, ...values) || 1
+  const title = withLeftOut(unit === axisUnit ? label : `${label} (${unit})`, plot)
+  const isTitleBeside = labelWidth(title) + labelWidth(measureText(high, axisUnit)) + 16 < left
+  const [top, bottom] = [isTitleBeside ? 4 : 20, height - 8]
   const y = (value: number): number => bottom - ((value - low) / (high - low)) * (bottom - top)
   const steps = points.flatMap(([at, value], i) =>
     value === null
@@ -134,7 +143,7 @@ export function PlotRow({ plot, peers, until, scale: { x, left, right }, height 
   return (
     <>
       <text y={12} className="history-halo">
-        {fitLabel(withLeftOut(unit === axisUnit ? label : `${label} (${unit})`, plot), right)}
+        {fitLabel(title, right)}
       </text>
       <g textAnchor="end" className="fill-muted">
         <text x={left - 6} y={top + 8}>
@@ -150,12 +159,24 @@ export function PlotRow({ plot, peers, until, scale: { x, left, right }, height 
           key={i}
           d={`M${start} ${y(0)}V${y(value)}H${end}V${y(0)}z`}
           shapeRendering="crispEdges"
-          className="fill-accent/12"
+          className={isBeyondThreshold(plot, value) ? "fill-failed/35" : "fill-accent/12"}
         >
           <title>{measureText(value, unit)}</title>
         </path>
       ))}
       <path d={line.join("")} fill="none" strokeWidth={1.5} strokeLinejoin="round" className="stroke-accent" />
+      {alert?.threshold !== undefined && (
+        <>
+          <path d={`M${left} ${y(alert.threshold)}H${right}`} strokeDasharray="4 3" className="stroke-failed" />
+          <text
+            x={left + 4}
+            y={y(alert.threshold) + (y(alert.threshold) < top + 14 ? 13 : -4)}
+            className="history-halo fill-muted"
+          >
+            {t("history>threshold", { value: measureText(alert.threshold, unit) })}
+          </text>
+        </>
+      )}
     </>
   )
 }

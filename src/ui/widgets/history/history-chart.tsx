@@ -9,20 +9,21 @@ import { DelayRow, LaneRow, MachineRow, RowLabel } from "./lane-rows.tsx"
 import { Playhead } from "./playhead.tsx"
 import { settledCounts } from "./request-ticks.ts"
 import { barHeight, historyRows, type HistoryRow } from "./rows.ts"
-import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
+import { scaleBetween, timeScale, timeTicks, type TimeScale } from "./scale.ts"
 import { TimeAxis } from "./time-axis.tsx"
 import { useTimePointer } from "./use-time-pointer.ts"
 import { useSize } from "../use-size.ts"
 import type { RowBox } from "../figure/row-cursor.tsx"
 import { ActionLine, actionRowHeight } from "./action-line.tsx"
 import { Hatching } from "./state-bar.tsx"
+import { FaultUnderline } from "./fault-underline.tsx"
 
 /** Draws a history on one time axis, as wide as its container. */
 export function HistoryChart(props: HistoryChartProps): ReactNode {
-  const { history, axis = history, playhead, isCompact = false, onHover } = props
+  const { history, axis = history, edges, playhead, isCompact = false, onHover } = props
   const [width, ref] = useSize("clientWidth")
   const patternId = useId()
-  const scale = timeScale(axis, width)
+  const scale = edges ? scaleBetween(axis, edges.left, edges.right) : timeScale(axis, width)
   const { x, right } = scale
   const { selection, handlers } = useTimePointer(scale, props)
   const actions = placeActionLabels(
@@ -33,7 +34,7 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
     right,
     isCompact ? 1 : 3,
   )
-  const top = actionRowHeight * (1 + Math.max(0, ...actions.map(({ row }) => row))) + 2
+  const top = actionRowHeight * (1 + Math.max(edges ? -1 : 0, ...actions.map(({ row }) => row))) + 2
   const rows = historyRows(history, isCompact)
   const topOf = (index: number): number => rows.slice(0, index).reduce((sum, row) => sum + row.height, top)
   const height = topOf(rows.length)
@@ -78,7 +79,7 @@ export function HistoryChart(props: HistoryChartProps): ReactNode {
         <Playhead at={playhead} scale={scale} top={top} bottom={height} />
         {selection && <rect {...selection} height={height} className="fill-accent/20" />}
       </svg>
-      <TimeAxis scale={scale} timeText={props.timeText} />
+      {!edges && <TimeAxis scale={scale} timeText={props.timeText} />}
       <HistoryReader {...props} scale={scale} boxOf={boxOf} />
     </div>
   )
@@ -128,6 +129,7 @@ function Row({
             showsNodes={history.lanes.some(({ type }) => type === "node")}
             onMark={onMark}
           />
+          <FaultUnderline lane={row.lane} scale={scale} />
         </>
       )
     case "heading":

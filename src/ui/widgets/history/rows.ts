@@ -18,8 +18,9 @@ type RowContent =
 export type HistoryRow = RowContent & { readonly key: string; readonly height: number }
 
 export const barHeight = 18
+export const plotHeight = 66
 
-/** The users' requests come first, so that they stay in place while lanes are added. */
+/** An alert and the users' requests come first, so that they stay in place while lanes are added. */
 export function historyRows(history: ClusterHistory, isCompact: boolean): readonly HistoryRow[] {
   const { traffic, lanes, stacks = [], plots = [] } = history
   const rows = traffic.flatMap((each): HistoryRow[] => {
@@ -43,7 +44,11 @@ export function historyRows(history: ClusterHistory, isCompact: boolean): readon
   }
   for (const stack of stacks)
     rows.push({ type: "stack", key: `stack ${stack.group}`, stack, height: isCompact ? 40 : 96 })
-  for (const [i, plot] of plots.entries()) rows.push({ type: "plot", key: `plot ${i}`, plot, height: 66 })
+  for (const [i, plot] of plots.entries()) {
+    const row: HistoryRow = { type: "plot", key: `plot ${i}`, plot, height: plotHeight }
+    if (plot.alert) rows.unshift(row)
+    else rows.push(row)
+  }
   return rows
 }
 
@@ -51,13 +56,15 @@ export function historyRows(history: ClusterHistory, isCompact: boolean): readon
 export function highlightsOf(history: ClusterHistory, rowsMax: number): ClusterHistory {
   const traffic = history.traffic.toSorted((a, b) => b.failed - a.failed).slice(0, 1)
   const stacks = history.lanes.some(({ type }) => type === "pod") ? [] : (history.stacks ?? []).slice(0, 1)
-  const weightOf = ({ type, spans, marks, failures, requests }: Lane): number =>
+  const weightOf = ({ type, spans, marks, failures, requests, atFaultSince }: Lane): number =>
+    (atFaultSince === undefined ? 0 : 200) +
     (failures.length > 0 && type === "node" ? 50 : 0) +
     (requests.some(({ failed }) => failed > 0) ? 100 : 0) +
     (spans.some(({ until, look }) => until === history.until && look !== "ready" && look !== "completed") ? 20 : 0) +
     marks.length +
     spans.length
+  const plots = (history.plots ?? []).filter(({ alert }) => alert)
   const count = Math.max(0, rowsMax - traffic.length - 2 * stacks.length)
   const kept = history.lanes.toSorted((a, b) => weightOf(b) - weightOf(a)).slice(0, count)
-  return { ...history, traffic, stacks, plots: [], lanes: history.lanes.filter((lane) => kept.includes(lane)) }
+  return { ...history, traffic, stacks, plots, lanes: history.lanes.filter((lane) => kept.includes(lane)) }
 }

@@ -11,7 +11,10 @@ export interface TimeScale {
 
 /** It depends only on its arguments, so charts of equal width line up. */
 export function timeScale(axis: Interval, width: number, left = width < 460 ? 64 : width < 800 ? 104 : 140): TimeScale {
-  const right = Math.max(left + 1, width - 2)
+  return scaleBetween(axis, left, Math.max(left + 1, width - 2))
+}
+
+export function scaleBetween(axis: Interval, left: number, right: number): TimeScale {
   const pixelsPerSecond = (right - left) / Math.max(0.001, axis.until - axis.from)
   const clamp = (x: number): number => Math.min(right, Math.max(left, x))
   return {

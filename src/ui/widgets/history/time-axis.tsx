@@ -1,12 +1,15 @@
 import type { ReactNode } from "react"
 import { seconds } from "../../../core/base/time.ts"
 import { secondsText } from "../../../messages/history-text.ts"
-import { elapsedText, type TimeText } from "../../platform/time.ts"
+import { clockText, type TimeText } from "../../platform/time.ts"
 import { labelWidth } from "./labels.ts"
 import { timeTicks, type TimeScale } from "./scale.ts"
+import { epochMicros } from "../../../worker/protocol/time.ts"
+
+const usualClock: TimeText = (at) => clockText(epochMicros, at)
 
 /** The time since `origin` or, without one, as the page's clock shows it. */
-export const historyTimeText = (at: number, origin: number | undefined, timeText: TimeText = elapsedText): string =>
+export const historyTimeText = (at: number, origin: number | undefined, timeText: TimeText = usualClock): string =>
   origin === undefined ? timeText(seconds(at)) : secondsText(at - origin)
 
 export function TimeAxis({
@@ -16,8 +19,8 @@ export function TimeAxis({
   readonly scale: TimeScale
   readonly timeText: TimeText | undefined
 }): ReactNode {
-  const ticks = timeTicks(scale, 0)
   const textOf = (at: number): string => historyTimeText(at, undefined, timeText)
+  const ticks = timeTicks(scale, 0).filter((at) => scale.x(at) + labelWidth(textOf(at)) / 2 <= scale.right)
   return (
     <svg
       width="100%"
@@ -26,7 +29,7 @@ export function TimeAxis({
       className="sticky bottom-0 bg-(--backdrop,var(--canvas)) fill-muted"
     >
       {ticks.map((at) => (
-        <text key={at} x={Math.min(scale.x(at), scale.right - labelWidth(textOf(at)) / 2)} y={12} textAnchor="middle">
+        <text key={at} x={scale.x(at)} y={12} textAnchor="middle">
           {textOf(at)}
         </text>
       ))}

@@ -2,7 +2,7 @@
 import { expect, test, vi } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { objectWith, storedCluster, writeBy, type StoredCluster } from "../../../dev/testing/stored-cluster.ts"
-import { podAt } from "../../../dev/testing/stored-history.ts"
+import { podAt, statusAt } from "../../../dev/testing/stored-history.ts"
 import { storedWorld } from "../../fixtures/stored-world.ts"
 import type { ChangesRequest } from "../../protocol/changes.ts"
 import type { SessionState } from "../session-state.ts"
@@ -26,10 +26,10 @@ async function ask(request: ChangesRequest, { before, after, level = "Everything
     return storedWorld(kernel, () => void moments.push(at))
   }
   const state = {
-    history: { branch: { id: 1 }, end: seconds(300), scratch },
+    history: { branch: { id: 1, inputs: [] }, end: seconds(300), scratch },
     env: { respond },
     refuse: respond,
-    policy: { level },
+    policy: { level, can: { seeHistory: true, seeCauses: true } },
     knowledge: { shownObjects: new Map([["seen", true]]) },
     outbox: { printed: "printed line" },
     observed: { scenarioRuns: { viewIn: () => run } },
@@ -44,7 +44,7 @@ const up = { objects: {} }
 const diagnosis = { culprits: [{ type: "object", key: "a" }] }
 
 test("moments outside the history are moved to its ends", async () => {
-  expect((await ask({ ...list, from: seconds(-1), to: seconds(301) })).moments).toEqual([0, 300])
+  expect((await ask({ ...list, from: seconds(-1), to: seconds(301) })).moments).toEqual([300, 0])
 })
 
 test.each([
@@ -70,7 +70,26 @@ test.each([
   ["does not reveal that etcd was down at the level API", { level: "API" }, undefined],
 ])("a list %s", async (_, session, lacksObjects) => {
   const { answer } = await ask(list, session)
-  expect(answer).toEqual({ ...list, type: "changes/listed", changes: [], statuses: [], omitted: 0, lacksObjects })
+  expect(answer).toEqual({
+    ...list,
+    type: "changes/listed",
+    actions: [],
+    changes: [],
+    statuses: [],
+    omitted: 0,
+    lacksObjects,
+  })
+})
+
+test.each([
+  ["Everything", 149],
+  ["API", 179],
+  ["Commands", 60],
+])("at the level %s, the period starts at %d s, before the first failure that may be seen", async (level, from) => {
+  const journal = [statusAt(150, "hosts/node-1", "Error"), podAt(180, "web", "Error")]
+  expect((await ask({ ...list, from: undefined }, { level, after: { journal } })).answer).toMatchObject({
+    from: seconds(from),
+  })
 })
 
 test("at the level Commands, a list has only what commands have shown", async () => {

@@ -1,6 +1,6 @@
 // Answers the page's questions about changes, from copies of the cluster at other moments.
 import { because } from "../../../core/base/reason.ts"
-import { millis, type Micros } from "../../../core/base/time.ts"
+import { millis, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { changesBetween, statusChangesBetween } from "../../../world/changes/changes.ts"
 import { etcdRevision } from "../../../world/cluster/observe.ts"
@@ -11,6 +11,15 @@ import type { RequestOf } from "../request-categories.ts"
 import type { SessionState } from "../session-state.ts"
 import { storyOf } from "./story.ts"
 import { suspectsIn } from "./suspects.ts"
+import { foldIntoCommits } from "../../../world/changes/deployed.ts"
+import { periodStart } from "../../../world/changes/period.ts"
+import { journalOf } from "../../../world/cluster/journal/journal.ts"
+import type { Interval } from "../../../world/history/contract.ts"
+import { toSeconds } from "../../../world/history/intervals.ts"
+import { readBuckets } from "../../../world/history/requests.ts"
+import { readTracks } from "../../../world/history/tracks.ts"
+import { failuresOf } from "../../../world/traffic/buckets.ts"
+import { actionsOf, storiesStart } from "../../views/history/history-facts.ts"
 
 const listedMax = 100
 
@@ -37,23 +46,53 @@ async function kernelAt({ history, soon }: SessionState, at: Micros): Promise<Ke
   return localOf(world).kernel
 }
 
-async function listChanges(state: SessionState, { id, from, to }: RequestOf<"changes/list">): Promise<ChangesListed> {
-  const { knowledge, outbox, policy } = state
-  const [before, after] = [await kernelAt(state, from), await kernelAt(state, to)]
-  const { changes, statuses } = knownChanges(
+/** The failures that the learner may see. Any other would give its time away. */
+function knownFailures(kernel: Kernel, { policy, knowledge }: SessionState): readonly Interval[] {
+  const journal = journalOf(kernel)
+  const filter = {
+    withoutCauses: policy.level !== "Everything" || !policy.can.seeCauses,
+    only: policy.level === "Commands" ? [...knowledge.shownObjects.keys()] : undefined,
+  }
+  const tracks = journal ? [...readTracks(journal, filter).values()] : []
+  // A new Service has no endpoints until its first Pod is ready.
+  const statuses = tracks.flatMap((track) => track.statuses.slice(track.key.startsWith("endpoints/") ? 1 : 0))
+  const buckets = [...readBuckets(kernel, { from: 0, until: toSeconds(kernel.now) }).values()].flat()
+  return [
+    ...statuses.filter(({ look }) => look === "failed" || look === "unknown"),
+    // A bucket can begin before the action that made its requests fail.
+    ...buckets.filter(({ bucket }) => failuresOf(bucket) > 0).map(({ until }) => ({ from: until, until })),
+  ]
+}
+
+async function listChanges(state: SessionState, request: RequestOf<"changes/list">): Promise<ChangesListed> {
+  const { knowledge, outbox, policy, history, observed } = state
+  const { id, to } = request
+  const after = await kernelAt(state, to)
+  // Only the end of the branch tells whether the learner has yet to name the cause.
+  const run = observed.scenarioRuns.viewIn(to < history.end ? await kernelAt(state, history.end) : after)
+  // Below this level, the learner is to find out what the scenario did.
+  const shownRun = policy.level === "Everything" ? run : undefined
+  const done = policy.can.seeHistory ? actionsOf({ kernel: after, inputs: history.branch.inputs, run: shownRun }) : []
+  const bounds = { from: storiesStart(run), until: toSeconds(to) }
+  const from = request.from ?? seconds(periodStart(knownFailures(after, state), done, bounds))
+  const before = await kernelAt(state, from)
+  const actions = done.filter(({ at }) => seconds(at) >= from && seconds(at) <= to).toSorted((a, b) => a.at - b.at)
+  const { changes: known, statuses } = knownChanges(
     { changes: changesBetween(before, after), statuses: statusChangesBetween(before, after) },
     policy.level,
     { objects: knowledge.shownObjects, printed: outbox.printed },
   )
+  const changes = foldIntoCommits(known)
   const lacksObjects = policy.level === "Everything" && (etcdRevision(before) === 0 || etcdRevision(after) === 0)
   return {
     type: "changes/listed",
     id,
     from,
     to,
+    actions: actions.slice(0, listedMax),
     changes: changes.slice(0, listedMax),
     statuses: statuses.slice(0, listedMax),
-    omitted: Math.max(0, changes.length - listedMax) + Math.max(0, statuses.length - listedMax),
+    omitted: [actions, changes, statuses].reduce((sum, { length }) => sum + Math.max(0, length - listedMax), 0),
     ...(lacksObjects && { lacksObjects }),
   }
 }

@@ -28,7 +28,7 @@ test("lists commits, objects and files with their differences, and nothing for a
   const { now: start } = await cluster.run("kubectl create deployment web --image=nginx:1.27")
   const { now: changed } = await cluster.run(
     "kubectl set image deployment/web nginx=nginx:typo; ssh node-1 'echo A=1 >> /etc/default/kubelet'; " +
-      "cd site; echo two >> a.txt; git commit -qam 'Add a line'; git push -q",
+      "cd site; echo two >> a.txt; git commit -qam 'Add a line'; git push -q; echo three > draft.txt",
   )
   const listed = await between(cluster, start, changed)
   expect(listed?.changes).toMatchObject([
@@ -52,7 +52,7 @@ test("lists commits, objects and files with their differences, and nothing for a
       ],
     },
     { type: "file", machine: "node-1", path: "/etc/default/kubelet" },
-    { type: "file", machine: "laptop", path: "/home/learner/site/a.txt" },
+    { type: "file", machine: "laptop", path: "/home/learner/site/draft.txt" },
   ])
   expect(listed?.statuses).toMatchObject([{ key: expect.stringMatching(/^pods\/default\/web-/), look: "failed" }])
 
@@ -69,6 +69,26 @@ test("lists commits, objects and files with their differences, and nothing for a
     (await between(cluster, from, to))?.changes[0]?.excerpts?.[0]?.lines.map(({ text }) => text.trim())
   expect(await linesOf(end, created)).toEqual(expect.arrayContaining(["a: '***'", "b: '***'"]))
   expect(await linesOf(created, patched)).toEqual(["'*** (before)'", "'*** (after)'"])
+})
+
+test("starts before a crash of seven minutes ago, and gives each change its author", async () => {
+  const cluster = await openCluster({ nodes: 2 }, { parts: [], hiddenNamespaces: [] })
+  const { now: from } = await cluster.run(
+    "kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80",
+  )
+  await cluster.after({ type: "act", action: { type: "host/crash", host: "node-2" } }, 420)
+  const { now: to } = await cluster.run(
+    "kubectl scale deploy web --replicas=2; kubectl set env deploy web A=1; kubectl label deploy web a=b",
+  )
+  const listed = await ask(cluster, { type: "changes/list", id: 1, from: undefined, to }, "changes/listed")
+  expect(listed).toMatchObject({ from, actions: [{ kind: "host/crash" }, { type: "command" }] })
+  expect(listed?.changes.map((each) => "writer" in each && [each.writer?.manager, each.excerpts[0]?.heading])).toEqual([
+    ["kubectl-label", "metadata.labels.a"],
+    ["kubectl", "spec.replicas"],
+    ["kubectl-set", "spec.template.spec.containers[nginx].env"],
+    ["kube-controller-manager", "spec.taints"],
+    ["cloud-controller-manager", "spec.taints"],
+  ])
 })
 
 const incident: WrittenScript = {
@@ -100,7 +120,7 @@ test("an incident shows only what was looked at until it ends, and then tells it
       : undefined
   }
   expect(await lanes()).toEqual([])
-  expect(await listedAfter("kubectl get deployments")).toMatchObject({ changes: [], statuses: [] })
+  expect(await listedAfter("kubectl get deployments")).toMatchObject({ actions: [], changes: [], statuses: [] })
   expect(await lanes()).toEqual(["deployments/default/web"])
   expect((await listedAfter("kubectl describe deployment web"))?.changes).toMatchObject([
     { key: "deployments/default/web", excerpts: [{ heading: "spec.replicas" }] },
@@ -109,6 +129,7 @@ test("an incident shows only what was looked at until it ends, and then tells it
 
   const ended = await cluster.after({ type: "play", input: { type: "play/end" } }, 1)
   expect(ended.scenarioRun?.steps).toEqual([])
+  expect((await between(cluster, startedAt, openedAt))?.actions).toEqual([])
   expect(await ask(cluster, { type: "changes/suspects", id: 3 }, "changes/suspects")).toMatchObject({
     objects: [{ key: "deployments/default/web" }],
     machines: ["control-plane", "node-1"],

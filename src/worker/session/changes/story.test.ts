@@ -29,10 +29,10 @@ describe("the causes", () => {
     expect(causes).toMatchObject([{ machine: "b" }, { subject: "shop 150" }, { key: "a" }, { subject: "shop 2" }])
   })
 
-  const taints = [{ key: "a" }]
+  const taints = [{ key: "node.kubernetes.io/unreachable" }]
 
   test.each([
-    ["kubectl-taint", { taints }, true],
+    ["kubectl-taint", { taints: [{ key: "a" }] }, true],
     ["kube-controller-manager", { taints }, false],
     ["kube-controller-manager", { taints, unschedulable: true }, true],
   ])("include a Node that %s left with %j: %s", (manager, spec, isCause) => {

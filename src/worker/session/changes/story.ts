@@ -15,6 +15,8 @@ import { podOf } from "../../../world/scenarios/preserve/inventory.ts"
 import { failuresOf } from "../../../world/traffic/buckets.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import type { Effect, IncidentStory } from "../../protocol/changes.ts"
+import { workloadsOf } from "./workloads.ts"
+import { isTaintController, taintsPath } from "../../../world/changes/taints.ts"
 
 const effectsMax = 4
 /** A healthy Pod also takes a while to become ready. */
@@ -28,8 +30,8 @@ const keyOfChange = (change: Change): string =>
 /** The taints that a Node gets when its machine fails are an effect, and not the change at fault. */
 const isReaction = (change: Change): boolean =>
   change.type === "object" &&
-  change.writer?.manager === "kube-controller-manager" &&
-  change.excerpts.map(({ heading }) => heading).join() === "spec.taints"
+  isTaintController(change.writer) &&
+  change.excerpts.map(({ heading }) => heading).join() === taintsPath
 
 export function storyOf(
   before: Kernel,
@@ -52,6 +54,7 @@ export function storyOf(
     effects: effectsIn(opening, window, decoys),
     firstFailureAt: failures.length > 0 ? seconds(Math.min(...failures.map(({ from }) => from))) : undefined,
     decoys,
+    workloads: workloadsOf(keys, storedObjects(opening)),
   }
 }
 

@@ -4,13 +4,14 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import { lastWriter, qualifiedName } from "../../../world/changes/changes.ts"
+import { qualifiedName } from "../../../world/changes/changes.ts"
 import { newCommits } from "../../../world/changes/commits.ts"
 import { isDeclared, storedObjects } from "../../../world/changes/objects.ts"
 import { hasConsole } from "../../../world/cluster/hosts.ts"
 import type { DiagnosisView } from "../../../world/scenarios/diagnosis-view.ts"
 import { podOf } from "../../../world/scenarios/preserve/inventory.ts"
 import { setupTime, type SuspectsListed } from "../../protocol/changes.ts"
+import { writersOf } from "../../../world/changes/writers.ts"
 
 /**
  * The incident's commits, the objects that were changed while it developed, every workload and every machine. The
@@ -25,7 +26,7 @@ export function suspectsIn(
     if (object["kind"] === "Node") return false
     if (culprits.some((culprit) => culprit.type === "object" && culprit.key === key)) return true
     if (!isDeclared(object)) return false
-    const { manager = "", at = 0 } = lastWriter(object, kernel) ?? {}
+    const { manager = "", at = 0 } = writersOf(object, kernel.setup.epochMicros).at(-1) ?? {}
     const isSystem = systemNamespaces.includes(textAt(object, "metadata", "namespace"))
     const isChanged = at > startedAt + setupTime && (manager.startsWith("kubectl") || !isSystem)
     return isChanged || (podOf(object) !== undefined && !isSystem)

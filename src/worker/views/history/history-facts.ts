@@ -28,20 +28,33 @@ export const actionsOf = ({ kernel, inputs, run }: HistorySource): ClusterHistor
 export function viewHistory(source: HistorySource, range: HistoryRange, filter: TrackFilter): HistoryFacts {
   const { kernel, run } = source
   const options = { ...filter, actions: actionsOf(source) }
-  // Neither the cluster's start nor a scenario's setup is part of a story.
-  // A fault that is injected by hand starts a scenario without any setup.
-  const start = toSeconds(run?.startedAt !== undefined && run.startedAt > run.begunAt ? run.startedAt : headStart)
+  const start = storiesStart(run)
   const now = toSeconds(kernel.now)
-  const axis =
+  const period =
     range.type === "zoom"
       ? range.interval
       : range.type === "last"
         ? recent(now, range.seconds)
         : (findStory(kernel, start, options) ?? recent(now, 60, now < start ? 0 : start))
+  const axis = range.type === "story" && range.untilNow ? extendedTo(now, period) : period
   const history = readHistory(kernel, axis, options)
   return history
-    ? { type: "kept", history: foldHistory(history), axis }
+    ? { type: "kept", history: foldHistory(history, range.type === "zoom" ? range.replay?.involved : []), axis }
     : { type: "too large", nodesMax: journalLimits.nodes }
+}
+
+/**
+ * Neither the cluster's start nor a scenario's setup is part of a story. A fault that is injected by hand starts a
+ * scenario without any setup.
+ */
+export const storiesStart = (run: ScenarioRunView | undefined): number =>
+  toSeconds(run?.startedAt !== undefined && run.startedAt > run.begunAt ? run.startedAt : headStart)
+
+/** It grows in steps, ahead of the present, so that the drawing does not shift all the time. */
+function extendedTo(now: number, { from, until }: Interval): Interval {
+  let length = Math.max(1, until - from)
+  while (from + 0.95 * length < now) length *= 1.5
+  return { from, until: from + length }
 }
 
 /** Only the user's actions and requests, which give no hidden cause away and need no journal. */

@@ -109,7 +109,7 @@ function Stage({ diagnosis: { culprits }, beganAt, openedAt, playCount, story }:
     () =>
       stagingOf(
         culprits,
-        story.effects.map(({ key }) => key),
+        [...story.effects.map(({ key }) => key), ...story.workloads.map((key) => key.replace(/^\w+/, "pods"))],
         t("incident>story>atFault"),
       ),
     [culprits, story, t],
@@ -123,9 +123,16 @@ function Stage({ diagnosis: { culprits }, beganAt, openedAt, playCount, story }:
     showOnlyTabs([])
     showView(shownView)
     showHighlight({ on: card === undefined ? [] : [card], action: undefined, dimmed: story.decoys })
+    const atFault = card === undefined ? [] : [card.includes("/") ? card : `nodes/${card}`]
+    const involved = [
+      ...atFault,
+      ...story.workloads,
+      ...story.effects.map(({ key }) => key.replace(/^endpoints/, "services")),
+    ]
+    const replay = { beganAt: beganAt / seconds(1), atFault, involved }
     // After the History view has closed, which resets its range.
     const frame = requestAnimationFrame(() =>
-      setHistoryRange({ type: "zoom", interval: { from: from / seconds(1), until: to / seconds(1) } }),
+      setHistoryRange({ type: "zoom", interval: { from: from / seconds(1), until: to / seconds(1) }, replay }),
     )
     seek(from)
     void until("false", micros(openedAt - from), Math.max(2, Math.round((to - from) / seconds(playSeconds))))

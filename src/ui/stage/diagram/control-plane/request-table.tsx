@@ -2,7 +2,7 @@ import { useState } from "react"
 import type { Look, RequestView } from "../../../../worker/protocol/diagram.ts"
 import { lineText } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
-import { elapsedText } from "../../../platform/time.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { keepInView } from "../canvas/with-tables.tsx"
 import { Status } from "../status.tsx"
 import { Panel } from "./tables.tsx"
@@ -23,7 +23,7 @@ export function RequestTable({ requests }: { readonly requests: readonly Request
   // A refusal matters more than the reads that kubectl or the learner made just after it.
   const notable = requests.find(({ refused, verb }) => refused || !["get", "list", "watch"].includes(verb)) ?? latest
   const request = requests.find(({ id }) => id === chosen) ?? notable
-  const label = ({ at, verb, target, code }: RequestView): string => `${elapsedText(at)} ${verb} ${target}: ${code}`
+  const label = ({ at, verb, target, code }: RequestView): string => `${timeText(at)} ${verb} ${target}: ${code}`
   const chooser = (
     <select
       aria-label={t("views>request>choose")}

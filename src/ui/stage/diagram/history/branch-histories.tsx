@@ -14,6 +14,7 @@ import type { Run } from "../../../widgets/run-figure/run-finding.ts"
 import { useText } from "../../../widgets/text.ts"
 import { OtherBranchChoice } from "../side-by-side.tsx"
 import { useHistoryActions } from "./use-history-actions.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 /** The current branch over a faint copy of another. */
 export function BranchHistories({
@@ -25,7 +26,7 @@ export function BranchHistories({
   const branches = useWorld(({ timeline }) => timeline?.branches)
   const isOnOlder = useWorld(({ branch }) => branch === older.branch)
   const isReplaying = useWorld(({ skipping }) => skipping)
-  const { playhead, timeText, onTime, onWhy } = useHistoryActions()
+  const { playhead, onTime, onWhy } = useHistoryActions()
   const [own, other] = isOnOlder ? [older, newer] : [newer, older]
   const runOf = ({ branch, history, origin = 0 }: BranchHistory): Run => {
     const name = branches?.find(({ id }) => id === branch)?.name ?? ""
@@ -84,11 +85,16 @@ function Warnings({
   const t = useText()
   const warnings = (useReplay(branch)?.warnings ?? []).map((each) => ({ ...each, at: each.at / 1e6 }))
   const texts = [
-    ...warnings.map((each) => t(`whatIf>warning>${each.type}`, { ...each, time: historyTimeText(each.at, origin) })),
+    ...warnings.map((each) =>
+      t(`whatIf>warning>${each.type}`, { ...each, time: historyTimeText(each.at, origin, timeText) }),
+    ),
     ...failedCommands
       .filter(({ at }) => !warnings.some((each) => each.at === at))
       .map((each) =>
-        t("whatIf>warning>failed", { command: historyActionText(each), time: historyTimeText(each.at, origin) }),
+        t("whatIf>warning>failed", {
+          command: historyActionText(each),
+          time: historyTimeText(each.at, origin, timeText),
+        }),
       ),
   ]
   return [...new Set(texts)].map((text) => (

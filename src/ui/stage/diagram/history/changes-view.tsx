@@ -7,7 +7,7 @@ import { listChanges } from "../../../cluster/engine/connection.ts"
 import { typeInTerminal } from "../../../tools/terminal/type-in.ts"
 import { inHistory, useWorld, world } from "../../../cluster/engine/world.ts"
 import { usePolicy, useShowsOnlyListed } from "../../../cluster/engine/policy.ts"
-import { clockText } from "../../../platform/time.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { toPresent } from "../../../tools/actions/scrub.ts"
 import { earliestComparedTime } from "../../../tools/actions/show-changes.ts"
 import { compareMoments, type ComparedMoments } from "../../../view-state/diagram-view.ts"
@@ -15,6 +15,7 @@ import { latestCommand } from "../../../view-state/terminal-activity.ts"
 import { Button } from "../../../widgets/button.tsx"
 import { ChangeCard } from "../../../widgets/change-card.tsx"
 import { useText } from "../../../widgets/text.ts"
+import { historyActionText } from "../../../../messages/history-text.ts"
 
 /** Dragging a slider asks the engine only once it rests. */
 const restMillis = 250
@@ -22,8 +23,8 @@ const restMillis = 250
 /** "What changed?" between two moments of the current branch. */
 export function ChangesView({ moments }: { readonly moments: ComparedMoments }): ReactNode {
   const t = useText()
-  const { from, to } = moments
   const listed = useChanges(moments)
+  const { to, from = listed?.from ?? to } = moments
   const isLimited = useShowsOnlyListed()
   const isCurrent = listed?.from === from && listed.to === to
   return (
@@ -83,10 +84,9 @@ interface FieldProps {
 }
 
 function MomentField({ label, at, onChange }: FieldProps): ReactNode {
-  const epoch = useWorld(({ booted }) => booted?.epochMicros ?? 0)
   const min = useWorld((state) => Math.floor(Math.min(at, earliestComparedTime(state)) / seconds(1)))
   const max = useWorld(({ end }) => Math.ceil(end / seconds(1)))
-  const time = clockText(epoch, at)
+  const time = timeText(at)
   return (
     <label className="flex min-w-52 flex-1 items-center gap-2 text-small">
       <span className="text-muted">{label}</span>
@@ -109,7 +109,11 @@ function MomentField({ label, at, onChange }: FieldProps): ReactNode {
 }
 
 const idOf = (change: Change): string =>
-  change.type === "object" ? change.key : change.type === "file" ? change.machine + change.path : change.id
+  change.type === "object"
+    ? `${change.key} ${change.writer?.manager}`
+    : change.type === "file"
+      ? change.machine + change.path
+      : change.id
 
 function showCommit({ repository, id }: CommitChange): void {
   // At an earlier moment the commit may not exist yet.
@@ -119,12 +123,13 @@ function showCommit({ repository, id }: CommitChange): void {
 
 function ChangeList({ listed, isLimited }: { readonly listed: ChangesListed; readonly isLimited: boolean }): ReactNode {
   const t = useText()
-  const { changes, statuses, omitted, lacksObjects } = listed
+  const { actions, changes, statuses, omitted, lacksObjects } = listed
   return (
     <div className="grid grid-cols-1 gap-2">
+      {actions.length > 0 && <Actions actions={actions} />}
       {isLimited && <p className="text-small text-muted">{t("changes>limited")}</p>}
       {lacksObjects && <p className="text-small text-muted">{t("changes>lacksObjects")}</p>}
-      {changes.length === 0 && (
+      {actions.length + changes.length + statuses.length === 0 && (
         <output className="text-muted">{t(isLimited ? "changes>noneSeen" : "changes>none")}</output>
       )}
       <div className="grid grid-cols-[repeat(auto-fill,minmax(min(100%,380px),1fr))] items-start gap-2 empty:hidden">
@@ -141,6 +146,26 @@ function ChangeList({ listed, isLimited }: { readonly listed: ChangesListed; rea
       {statuses.length > 0 && <Statuses statuses={statuses} />}
       {omitted > 0 && <p className="text-small text-muted">{t("changes>omitted", { count: omitted })}</p>}
     </div>
+  )
+}
+
+function Actions({ actions }: Pick<ChangesListed, "actions">): ReactNode {
+  const t = useText()
+  return (
+    <ol aria-label={t("changes>done")} className="grid gap-0.5" data-testid="actions-done">
+      {actions.map((action, i) => (
+        <li key={i} className="flex items-baseline gap-2.5">
+          <span className="text-small text-muted tabular-nums">{timeText(seconds(action.at))}</span>{" "}
+          {action.type === "command" ? (
+            <code translate="no" className="font-mono text-small font-semibold wrap-anywhere">
+              {action.text}
+            </code>
+          ) : (
+            <strong className="font-semibold">{historyActionText(action)}</strong>
+          )}
+        </li>
+      ))}
+    </ol>
   )
 }
 

@@ -15,7 +15,6 @@ const { page, read } = vi.hoisted(() => {
 vi.mock("react", () => ({ useState: () => [page["drag"], (drag: unknown) => (page["drag"] = drag)] }))
 vi.mock("../../../cluster/engine/world.ts", () => ({ useWorld: read, world: { getState: () => page } }))
 vi.mock("../../../cluster/engine/policy.ts", () => ({ useCan: (action: string) => page["denied"] !== action }))
-vi.mock("../../../cluster/engine/use-time-text.ts", () => ({ useTimeText: () => String }))
 vi.mock("../../../view-state/diagram-view.ts", () => ({ useDiagramView: read }))
 vi.mock("../direction.ts", () => ({ useDirection: read }))
 vi.mock("../metrics/rewind.ts", () => ({ useCanRewind: () => page["denied"] !== "rewind" }))
@@ -30,7 +29,16 @@ const traffic = (failed: number) =>
     ["db", { failed: 0 }],
     ["web", { failed }],
   ])
-const usual = { view: "cluster", policy: {}, scenarioRun: undefined, denied: "", traffic: traffic(1), end: seconds(60) }
+const usual = {
+  view: "cluster",
+  now: seconds(60),
+  diagram: {},
+  policy: {},
+  scenarioRun: undefined,
+  denied: "",
+  traffic: traffic(1),
+  end: seconds(60),
+}
 const given = (state: object): void => void Object.assign(page, usual, state)
 
 test.each([
@@ -41,6 +49,11 @@ test.each([
   [undefined, { scenarioRun: { isOfLesson: true } }, false],
   ["auto", { scenarioRun: { isOfLesson: true } }, true],
   ["auto", { view: "metrics" }, false],
+  [
+    undefined,
+    { traffic: traffic(0), now: 0, diagram: { history: { type: "kept", history: { traffic: [{ failed: 1 }] } } } },
+    true,
+  ],
   ["hidden", {}, false],
   ["shown", { view: "metrics", traffic: traffic(0) }, true],
   ["shown", { view: "history" }, false],

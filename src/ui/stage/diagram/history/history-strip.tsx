@@ -1,10 +1,9 @@
 import { ChartGantt, X } from "lucide-react"
 import { type ReactNode, useEffect } from "react"
 import { failedRequestCount, type Lane } from "../../../../worker/protocol/history.ts"
-import { useWorld } from "../../../cluster/engine/world.ts"
-import { showView } from "../../../view-state/diagram-view.ts"
+import { showView, useDiagramView } from "../../../view-state/diagram-view.ts"
 import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
-import { highlightsOf } from "../../../widgets/history/rows.ts"
+import { highlightsOf, plotHeight } from "../../../widgets/history/rows.ts"
 import { IconButton } from "../../../widgets/icon-button.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { chooseDisplay } from "../direction.ts"
@@ -13,24 +12,52 @@ import { useHistoryActions } from "./use-history-actions.ts"
 import { useSize } from "../../../widgets/use-size.ts"
 import { setHoveredLane } from "../../../view-state/diagram-focus.ts"
 import { MarkLegend } from "../../../widgets/history/history-legend.tsx"
+import { useCompact } from "../../../platform/use-compact.ts"
+import { useSettings } from "../../../view-state/settings.ts"
+import { useTimeAxis } from "../../../view-state/time-axis.ts"
+import { SharedAxis } from "../../../widgets/history/shared-axis.tsx"
+import { StripSlot } from "../../../widgets/slot.tsx"
+import { AlertReading } from "./alert-reading.tsx"
+import { useHistoryFacts } from "./use-history-facts.ts"
 
-/** The height of a lane, and that of the actions and the axis together. */
 const rowHeight = 20
-const marginsHeight = 36
+const actionsHeight = 20
+const axisHeight = 16
 
 const highlightCard = (lane: Lane | undefined): void => setHoveredLane(lane?.type === "node" ? lane.name : lane?.key)
 
-/** The latest changes in a few lanes, under another view. Its height is fixed, so that the diagram stays in place. */
-export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolean }): ReactNode {
+interface Props {
+  readonly isInteractive: boolean
+}
+
+/** The latest changes in a few lanes: directly above the timeline if that is open, and else under the diagram. */
+export function HistoryStrip(props: Props): ReactNode {
+  const isPresenting = useDiagramView(({ presenting }) => presenting)
+  const hasMaximizedPane = useSettings(({ maximized }) => maximized !== undefined)
+  // Within the diagram, the strip gives way when there is too little room.
+  const isCompact = useCompact()
+  if (isPresenting || hasMaximizedPane || isCompact) return <Strip {...props} />
+  return (
+    <StripSlot.Content fallbackClassName="contents">
+      <Strip {...props} />
+    </StripSlot.Content>
+  )
+}
+
+/** Its height is fixed, so that the diagram stays in place. */
+function Strip({ isInteractive }: Props): ReactNode {
   const t = useText()
-  const facts = useWorld(({ diagram }) => diagram.history)
+  const facts = useHistoryFacts()
+  const hasOwnAxis = useTimeAxis(({ strip }) => strip === undefined)
   const { playhead, timeText, onTime, onMark } = useHistoryActions()
   const dimmed = useHighlight((highlight) => highlight.dimmed)
   const [height, ref] = useSize("clientHeight")
-  const rowsMax = Math.floor((height - marginsHeight) / rowHeight)
   useEffect(() => () => setHoveredLane(undefined), [])
   if (facts?.type !== "kept") return null
-  const { history, axis } = facts
+  const { history } = facts
+  const [plot] = history.plots ?? []
+  const lanesHeight = height - actionsHeight - (hasOwnAxis ? axisHeight : 0) - (plot ? plotHeight : 0)
+  const rowsMax = Math.floor(lanesHeight / rowHeight)
   const lanes = history.lanes.filter(({ key, group }) => !dimmed?.includes(key) && !dimmed?.includes(group))
   const shown = highlightsOf({ ...history, lanes }, rowsMax)
   const [mark] = shown.lanes.flatMap(({ marks }) => marks)
@@ -50,6 +77,7 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
             </>
           )}
         </div>
+        {plot && <AlertReading plot={plot} at={playhead ?? history.until} />}
         <p className={`font-semibold ${failedRequestCount(history) > 0 ? "text-failed" : "text-muted"}`}>
           {history.traffic.length > 0 && t("history>lost", { count: failedRequestCount(history) })}
         </p>
@@ -59,17 +87,25 @@ export function HistoryStrip({ isInteractive }: { readonly isInteractive: boolea
           </ul>
         )}
       </div>
-      <div ref={ref} className="h-19 min-w-0 grow [@container_diagram_(height>560px)]:h-29">
-        <HistoryChart
-          name={t("history>strip")}
-          history={shown}
-          axis={axis}
-          isCompact
-          playhead={playhead}
-          timeText={timeText}
-          onHover={highlightCard}
-          {...(isInteractive && { onTime, onMark })}
-        />
+      <div
+        ref={ref}
+        className={`min-w-0 grow ${plot ? "h-37 [@media(height>860px)]:h-52" : "h-20 [@container_diagram_(height>560px)]:h-30 [@media(height>860px)]:h-30"}`}
+      >
+        <SharedAxis chart="strip" period={facts.axis}>
+          {(axis, edges) => (
+            <HistoryChart
+              edges={edges}
+              name={t("history>strip")}
+              history={shown}
+              axis={axis}
+              isCompact
+              playhead={playhead}
+              timeText={timeText}
+              onHover={highlightCard}
+              {...(isInteractive && { onTime, onMark })}
+            />
+          )}
+        </SharedAxis>
       </div>
     </section>
   )

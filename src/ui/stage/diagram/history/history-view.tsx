@@ -16,6 +16,7 @@ import { useIsHistoryAllowed } from "./use-strip.ts"
 import { offersWhatIf, pageActions } from "../../../tools/actions/page-actions.ts"
 import { ChangesView } from "./changes-view.tsx"
 import { BranchHistories } from "./branch-histories.tsx"
+import { useHistoryFacts } from "./use-history-facts.ts"
 
 const rangeMinutes = [1, 5, 15, 60]
 
@@ -45,7 +46,7 @@ export function HistoryView(): ReactNode {
 
 function Lanes(): ReactNode {
   const t = useText()
-  const facts = useWorld(({ diagram }) => diagram.history)
+  const facts = useHistoryFacts()
   const hasWhatIf = useWorld(offersWhatIf)
   const hasChanges = useWorld(offersChanges)
   const range = useDiagramView(({ historyRange }) => historyRange)
@@ -57,7 +58,7 @@ function Lanes(): ReactNode {
   if (!facts) return <Note text={t("views>loading")} />
   if (facts.type === "too large") return <Note text={t("history>tooLarge", { count: facts.nodesMax })} />
   const { history, axis, pair } = facts
-  const { lanes, traffic, stacks = [], unchanged = 0, omitted = 0, keptSince } = history
+  const { lanes, traffic, stacks = [], plots = [], unchanged = 0, omitted = 0, keptSince } = history
   const notes = [
     isLimited && t("history>limited"),
     !pair && unchanged > 0 && t("history>unchanged", { count: unchanged }),
@@ -107,7 +108,7 @@ function Lanes(): ReactNode {
         <div data-export className={`flex flex-col px-3 ${pair ? "min-h-full py-1" : "gap-2 py-2"}`}>
           {pair ? (
             <BranchHistories pair={pair} />
-          ) : lanes.length + traffic.length + stacks.length === 0 ? (
+          ) : lanes.length + traffic.length + stacks.length + plots.length === 0 ? (
             <Note text={t(unchanged > 0 ? "history>noChange" : "history>empty")} />
           ) : isText ? (
             <HistorySentences history={history} timeText={actions.timeText} onTime={actions.onTime} onWhy={onWhy} />

@@ -1,7 +1,7 @@
 import { micros, seconds } from "../../../../core/base/time.ts"
 import { historyMarkText } from "../../../../messages/history-text.ts"
 import type { HistoryCause } from "../../../../worker/protocol/history.ts"
-import { useTimeText } from "../../../cluster/engine/use-time-text.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { useWorld, world } from "../../../cluster/engine/world.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
 import type { TimeText } from "../../../platform/time.ts"
@@ -31,7 +31,7 @@ export function useHistoryActions(): HistoryActions {
   const canAsk = useCan("askWhy")
   return {
     playhead,
-    timeText: useTimeText(),
+    timeText,
     onTime: useCanRewind() ? rewind : undefined,
     onWhy: canAsk ? explain : undefined,
     onMark: canAsk ? (lane, mark) => explain(mark, `${lane.name}: ${historyMarkText(mark)}`) : undefined,

@@ -11,10 +11,12 @@ export function useShowsStrip(): boolean {
   const mode = useDirection(({ display }) => display.history)
   const view = useDiagramView((state) => state.view)
   const isAllowed = useIsHistoryAllowed()
-  const isRequested = useWorld(({ policy, scenarioRun, traffic }) => {
+  const isRequested = useWorld(({ policy, scenarioRun, traffic, now, end, diagram: { history } }) => {
     if (policy.level === "Commands") return false
     const isAuto = (mode === "auto" || (mode === undefined && !scenarioRun?.isOfLesson)) && cardViews.includes(view)
-    return mode === "shown" || (isAuto && [...traffic.values()].some(({ failed }) => failed > 0))
+    // The strip stays after a rewind to before the failures, or else the track's scale would change under the pointer.
+    const failsLater = now < end && history?.type === "kept" && history.history.traffic.some(({ failed }) => failed > 0)
+    return mode === "shown" || (isAuto && (failsLater || [...traffic.values()].some(({ failed }) => failed > 0)))
   })
   return isRequested && isAllowed && view !== "history"
 }

@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState, type ReactNode } from "react"
 import type { WhatIfListed } from "../../../../worker/protocol/what-if.ts"
 import { listWhatIfSetups, requestWhatIf } from "../../../cluster/engine/connection.ts"
 import { whyRefused } from "../../../cluster/engine/refusal.ts"
-import { elapsedText } from "../../../platform/time.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { CodeField } from "../../../tools/editor/code-field.tsx"
 import { closeDialog } from "../../../view-state/settings.ts"
 import { Button, ButtonRow } from "../../../widgets/button.tsx"
@@ -70,7 +70,7 @@ function SetupForm({ listed: { setups, suggested } }: { readonly listed: WhatIfL
           onChange={(event) => setKey(event.currentTarget.value)}
         >
           {setups.map((each) => (
-            <option key={each.key} value={each.key}>{`${elapsedText(each.at)} · ${each.title}`}</option>
+            <option key={each.key} value={each.key}>{`${timeText(each.at)} · ${each.title}`}</option>
           ))}
         </select>
       </label>

@@ -7,8 +7,9 @@ import { ageText } from "../../../platform/time.ts"
 import { WhyButton } from "../../../tools/why/why-button.tsx"
 import { statusIcon } from "../../../widgets/status-icon.tsx"
 import { chooseDisplay } from "../direction.ts"
-import { t, timeText } from "./text.ts"
+import { t } from "./text.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 const linkStyle = "min-h-6 shrink-0 rounded px-1 text-small text-accent hover:bg-hover"
 const showQuery = (query: string): void => chooseDisplay({ metrics: "query", query })

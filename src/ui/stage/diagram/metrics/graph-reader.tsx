@@ -7,7 +7,7 @@ import type { Anchor } from "../../../widgets/figure/readout-box.tsx"
 import { figureText } from "../../../widgets/figure/text.ts"
 import { describeGraph, type DrawnGraph } from "./describe-graph.ts"
 import { Readout, readoutText, type Reading } from "./readout.tsx"
-import { timeText } from "./text.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 interface Props extends DrawnGraph {
   readonly plot: RefObject<uPlot | undefined>

@@ -2,8 +2,8 @@ import type uPlot from "uplot"
 import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { Graph, GraphUnit, TimeAxis } from "../../../../worker/protocol/metrics.ts"
 import { plotFont, themeColour, themedAxis, type PlotOptions } from "../../../widgets/plot.ts"
-import { timeText } from "./text.ts"
 import { valueRange, valueText } from "./units.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 /** A vertical line. `colour` is the name of a CSS variable. */
 export interface Mark {

@@ -7,7 +7,8 @@ import { Notice } from "./notice.tsx"
 import { QueryBox } from "./query-box.tsx"
 import { Swatch } from "./readout.tsx"
 import { useSavedQueries } from "../../../view-state/saved-queries.ts"
-import { t, timeText } from "./text.ts"
+import { t } from "./text.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 const examples = [
   "sum by (job) (up)",

@@ -4,8 +4,9 @@ import { shortList } from "../../../widgets/figure/description.ts"
 import { ReadoutBox, type Anchor } from "../../../widgets/figure/readout-box.tsx"
 import { figureText } from "../../../widgets/figure/text.ts"
 import { colourOf, dashOf } from "./plot-options.ts"
-import { t, timeText } from "./text.ts"
+import { t } from "./text.ts"
 import { valueText } from "./units.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 export interface Reading {
   readonly graph: Graph

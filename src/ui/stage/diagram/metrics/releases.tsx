@@ -3,7 +3,8 @@ import type { Release } from "../../../../worker/protocol/metrics.ts"
 import { rewindTo } from "../../../tools/actions/scrub.ts"
 import { ReleaseNumber, releaseText } from "./readout.tsx"
 import { useCanRewind } from "./rewind.ts"
-import { t, timeText } from "./text.ts"
+import { t } from "./text.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 /** The releases that the graphs mark, newest first. */
 export function Releases({

@@ -2,7 +2,8 @@ import type { ReactNode } from "react"
 import type { TargetList } from "../../../../worker/protocol/metrics.ts"
 import { statusIcon } from "../../../widgets/status-icon.tsx"
 import { Notice } from "./notice.tsx"
-import { t, timeText } from "./text.ts"
+import { t } from "./text.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 
 const columns = ["state", "job", "name", "url", "scraped"] as const
 const looks = { up: "ready", down: "failed", unknown: "starting" } as const

@@ -2,19 +2,23 @@ import { memo } from "react"
 import type { SequenceMessage } from "../../../../worker/protocol/diagram.ts"
 import { rewindTo } from "../../../tools/actions/scrub.ts"
 import { useText } from "../../../widgets/text.ts"
-import { latencyText } from "../../../tools/traffic/stats.ts"
+import { preciseTimeText } from "../../../cluster/engine/time-text.ts"
+import { spanText } from "../../../platform/time.ts"
+import { seconds } from "../../../../core/base/time.ts"
 import { useFocus, setTabStop } from "../../../view-state/diagram-focus.ts"
 import { participantName } from "./participants.ts"
 
 interface Props extends SequenceMessage {
-  /** When the action happened. */
-  readonly start: number
+  /** The time since the message before it, or since the action. */
+  readonly wait: number
   readonly fromColumn: number
   readonly toColumn: number
   readonly columns: number
   /** Whether it is the last message sent by the time that the page shows. */
   readonly isCurrent: boolean
 }
+
+const notableWait = seconds(5)
 
 const styles = {
   request: { colour: "text-text", dashes: undefined },
@@ -32,7 +36,7 @@ export const MessageRow = memo(function MessageRow({
   sentAt,
   label,
   type,
-  start,
+  wait,
   fromColumn,
   toColumn,
   columns,
@@ -43,11 +47,16 @@ export const MessageRow = memo(function MessageRow({
   const isTabStop = useFocus((state) => state.tabStop === card)
   const percent = (column: number): string => `${(100 * (column + 0.5)) / columns}%`
   const text = label || t(`views>sequence>${type}`)
-  const time = latencyText(sentAt - start)
+  const time = preciseTimeText(sentAt, 3)
   const [sender, receiver] = [from, to].map((end) => `${participantName(t, end)} (${end.split("/")[0]})`)
   const { colour, dashes } = styles[type]
   return (
     <li>
+      {wait >= notableWait && (
+        <p className="relative mt-2 border-y border-dashed border-line-strong bg-surface px-2 py-0.5 text-small font-medium">
+          {t("views>sequence>wait", { time: spanText(t, wait) })}
+        </p>
+      )}
       <button
         type="button"
         data-card={card}
@@ -59,7 +68,7 @@ export const MessageRow = memo(function MessageRow({
         onFocus={() => setTabStop(card)}
         onClick={() => rewindTo(sentAt)}
       >
-        <span className="w-16 shrink-0 self-end pr-2 text-right text-small text-muted">+{time}</span>
+        <span className="w-22 shrink-0 self-end pr-2 text-right text-small text-muted tabular-nums">{time}</span>
         <span className="sr-only">{t("views>sequence>message", { sender, receiver })}</span>
         <span className={`relative flex-1 ${Number.parseInt(label, 10) >= 400 ? "text-problem" : colour}`}>
           <svg aria-hidden="true" className="absolute inset-0 size-full" fill="currentColor">

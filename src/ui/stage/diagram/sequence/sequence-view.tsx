@@ -2,7 +2,7 @@ import { useEffect, useState, type KeyboardEvent } from "react"
 import type { SequenceMessage } from "../../../../worker/protocol/diagram.ts"
 import { lineText } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
-import { elapsedText } from "../../../platform/time.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { Empty } from "../empty.tsx"
 import { useScene } from "../scene.ts"
 import { focus, focusCard, setTabStop } from "../../../view-state/diagram-focus.ts"
@@ -40,7 +40,7 @@ export function SequenceView() {
           </option>
           {sequence.actions.toReversed().map(({ number, at, line }) => (
             <option key={number} value={number}>
-              {elapsedText(at)} {lineText(line)}
+              {timeText(at)} {lineText(line)}
             </option>
           ))}
         </select>
@@ -94,7 +94,7 @@ function Lifelines({
         className="px-2 pb-2 normal-nums"
         style={{ minWidth: (participants.length + 1) * columnWidthMin }}
       >
-        <div aria-hidden="true" className="sticky top-0 z-10 flex bg-canvas pt-1.5 pl-16">
+        <div aria-hidden="true" className="sticky top-0 z-10 flex bg-canvas pt-1.5 pl-22">
           {participants.map((id) => (
             <div key={id} className="@container flex w-0 flex-1 px-0.5">
               <div className="diagram-card flex w-full flex-col justify-center bg-surface px-0! py-1! text-center">
@@ -107,17 +107,17 @@ function Lifelines({
           ))}
         </div>
         <div className="relative">
-          <div className="absolute inset-0 left-16 flex justify-around">
+          <div className="absolute inset-0 left-22 flex justify-around">
             {participants.map((id) => (
               <span key={id} className="w-px bg-line" />
             ))}
           </div>
           <ol className="py-1" data-testid="sequence">
-            {messages.map((message) => (
+            {messages.map((message, i) => (
               <MessageRow
                 key={message.id}
                 {...message}
-                start={start}
+                wait={message.sentAt - (messages[i - 1]?.sentAt ?? start)}
                 fromColumn={participants.indexOf(message.from)}
                 toColumn={participants.indexOf(message.to)}
                 columns={participants.length}

@@ -4,7 +4,7 @@ import { togglePlaying } from "../../../cluster/engine/connection.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
 import { lazyComponent } from "../../../widgets/lazy.tsx"
 import { useText } from "../../../widgets/text.ts"
-import { elapsedText } from "../../../platform/time.ts"
+import { timeText } from "../../../cluster/engine/time-text.ts"
 import { showWholeCluster, useDirection } from "../direction.ts"
 import { fitDiagram, useFocus } from "../../../view-state/diagram-focus.ts"
 import { useDiagramView, setPresenting, setSideBySide } from "../../../view-state/diagram-view.ts"
@@ -81,7 +81,7 @@ const stopPresenting = (): void => setPresenting(false)
 function PresentationControls() {
   const t = useText()
   const playing = useWorld((state) => state.playing)
-  const elapsed = useWorld(({ now }) => elapsedText(now))
+  const time = useWorld(({ now }) => timeText(now))
   useEffect(() => {
     const onKey = ({ key }: KeyboardEvent): void => {
       if (lecture.getState().task) return
@@ -104,7 +104,7 @@ function PresentationControls() {
       <button type="button" className="diagram-button" onClick={togglePlaying}>
         <Icon size={15} aria-hidden="true" />
         <span className={label}>
-          {t(playing ? "views>tools>pause" : "views>tools>play")} {elapsed}
+          {t(playing ? "views>tools>pause" : "views>tools>play")} {time}
         </span>
       </button>
       <button type="button" className="diagram-button" aria-keyshortcuts="Escape" onClick={stopPresenting}>

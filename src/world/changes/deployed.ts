@@ -1,0 +1,46 @@
+// Lists a commit once, and not again for each object to which Argo CD applied it.
+import type { Change, CommitChange, DiffLine, Excerpt, ObjectChange } from "./contract.ts"
+
+/**
+ * An object's change joins a commit only if the commit's visible difference says the same. So a commit that the learner
+ * has not read is linked to nothing, and what a chart or a generator derives from a commit is still listed.
+ */
+export function foldIntoCommits(changes: readonly Change[]): readonly Change[] {
+  const commits = changes.filter((change) => change.type === "commit")
+  const objects = changes.filter((change) => change.type === "object")
+  const sources = new Map<Change, CommitChange | undefined>(
+    objects.map((object) => [object, commits.findLast((commit) => explains(commit, object))]),
+  )
+  return changes
+    .filter((change) => sources.get(change) === undefined)
+    .map((change) => {
+      const appliedTo = objects
+        .filter((each) => sources.get(each) === change)
+        .map(({ kind, name }) => `${kind} ${name}`)
+      return appliedTo.length > 0 ? { ...change, appliedTo } : change
+    })
+}
+
+const plain = ({ sign, text }: DiffLine): string => sign + text.replace(/^[\s-]+|["']/g, "")
+
+function explains({ excerpts: files = [] }: CommitChange, object: ObjectChange): boolean {
+  const { kind, verb, writer, excerpts } = object
+  // A deleted object has no writer.
+  if (verb !== "deleted" && !writer?.manager.startsWith("argocd")) return false
+  const name = object.name.split("/").at(-1) ?? ""
+  const committed = files
+    .filter(({ heading, lines }) => heading.includes(name) || lines.some(({ text }) => text.includes(name)))
+    .flatMap(({ lines }) => lines.filter(({ sign }) => sign === "+" || sign === "-").map(plain))
+  if (verb !== "changed")
+    return [`kind: ${kind}`, `name: ${name}`].every((text) =>
+      committed.includes((verb === "created" ? "+" : "-") + text),
+    )
+  // The API server adds defaults, so one line of each field is enough. A single value is shown without its key.
+  const isCommitted = ({ heading, lines }: Excerpt): boolean => {
+    const key = /([^.[\]]+)$|\[([^[]+)\]$/.exec(heading)?.slice(1).join("")
+    return lines
+      .flatMap((line) => [line, { ...line, text: `${key}: ${line.text}` }])
+      .some((line) => committed.includes(plain(line)))
+  }
+  return excerpts.every(isCommitted)
+}
