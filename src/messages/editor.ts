@@ -39,6 +39,7 @@ export const editor = {
   severity: { error: "Error", warning: "Warning", info: "Note" },
   object: {
     applyHint: "Send your changes to the API server (Ctrl+Enter)",
+    sent: "sent a change to {{target}}",
     missing: "{{target}} does not exist at the moment. It appears here when it is created.",
     deleted: "{{target}} does not exist at the moment. Apply creates it from your text.",
   },

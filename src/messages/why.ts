@@ -203,7 +203,7 @@ export const whyMessages = {
     immutable: "This change to `{{field}}` is not allowed once the object exists.",
     notFound: "`{{field}}` refers to {{given}}, which is not defined.",
     duplicate: "Two items have the same `{{field}}`.",
-    other: "That was refused: {{reason}}.",
+    other: "That failed: {{reason}}.",
     syntax: "This is not valid YAML. Check the indentation, colons and quotes here and in the line above.",
     line: "The API server cannot read this value.",
     manifest: "The API server refused this manifest.",

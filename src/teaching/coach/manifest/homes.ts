@@ -21,6 +21,8 @@ export function homeOf(entry: Entry, previous: Entry, entries: readonly Entry[])
     const list = bestList(entry, isAligned ? [parent, ...open] : open)
     return list && (list !== parent || !isAligned) ? { parent: list } : undefined
   }
+  // A number among the labels needs quotes, even if the metadata has a field of that name.
+  if (parent.parent?.key === "metadata" && entry.shape && entry.value !== "" && isAligned) return undefined
   const isRepeated = parent.children.some(({ key, row }) => key === entry.key && row < entry.row)
   if (entry.shape && !isRepeated && (parent.shape.is === "struct" || (!isEmpty(entry) && suits(entry, entry.shape))))
     return isAligned ? undefined : { parent }
@@ -88,7 +90,9 @@ function distantHome(field: Entry, open: readonly Entry[], entries: readonly Ent
   const paths = homesBelow(parent.shape, key)
   const [path, otherPath] = paths
   if (nearest && least <= (path?.length ?? least) + 1) return asNear ? undefined : { parent: nearest }
-  if (mapAbove?.parent === parent && (!path || paths.some(([first]) => first === mapAbove.key)))
+  // A wrong guess would make a selector match nothing, without any error.
+  const takesAnyKey = !path && !/selector/i.test(mapAbove?.key ?? "")
+  if (mapAbove?.parent === parent && (takesAnyKey || paths.some(([first]) => first === mapAbove.key)))
     return { parent: mapAbove }
   return path && !otherPath ? homeAt(parent, path, field) : undefined
 }

@@ -75,7 +75,10 @@ test("a manifest that is typed with only Enter can be put right", () => {
 test.each([
   ["a misspelt field", deployment.replace("replicas", "replica")],
   ["a field that either container could have", lines.toSpliced(13, 0, "      workingDir: /").join("\n")],
-  ["a number as a label", deployment.replace("app: web", "version: 1")],
+  ["a number as a label", lines.with(11, "        generation: 1").join("\n")],
+  ["a field below a key without a colon", deployment.replace("resources:", "resources")],
+  ["a field inside brackets", deployment.replace("- name: A\n", "  [{\n          name: A,\n")],
+  ["an unknown field after a selector", "apiVersion: v1\nkind: Service\nspec:\n  selector:\n    a: b\n  sort: c"],
   ["YAML inside a block of text", deployment.replace("value: a", "value: |\n            image: x\n            - y")],
 ])("%s is not moved", (_, text) => expect(misplacedIn(text, builtinShape)).toEqual([]))
 

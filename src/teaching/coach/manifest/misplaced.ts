@@ -1,6 +1,6 @@
 // Finds the fields of a manifest that stand in the wrong place, and moves them.
 import { homeOf, type Home } from "./homes.ts"
-import { columnWithin, indentOf, lineageOf, outlineOf, type Entry } from "./outline.ts"
+import { columnWithin, indentOf, lineageOf, outlineOf, precedesUnreadLine, type Entry } from "./outline.ts"
 import type { ShapeFinder } from "./shape.ts"
 
 export interface Misplaced {
@@ -8,7 +8,7 @@ export interface Misplaced {
   readonly line: number
   /** Says where it belongs. */
   readonly text: string
-  /** The document, with this entry and those that were found before it in their places. */
+  /** The document with all misplaced entries in their places. Moving only one may leave invalid YAML. */
   readonly fixed: string
 }
 
@@ -23,22 +23,24 @@ const foundMax = 10
 /** The misplaced entries of one document. Each is looked for after the previous one has been moved. */
 export function misplacedIn(document: string, findShape: ShapeFinder): readonly Misplaced[] {
   let lines: readonly Line[] = document.split("\n").map((text, row) => ({ number: row + 1, text }))
-  const found: Misplaced[] = []
+  const found: Omit<Misplaced, "fixed">[] = []
   while (found.length < foundMax) {
     const entries = outlineOf(textsOf(lines), findShape)
-    const [entry, home] = firstMisplaced(entries) ?? []
+    const [entry, home] = firstMisplaced(entries, textsOf(lines)) ?? []
     const line = entry && lines[entry.row]?.number
     if (!entry || !home || line === undefined || found.some((each) => each.line === line)) break
     lines = moved(lines, entry, home, columnWithin(home.parent, entries))
-    found.push({ line, text: sentenceFor(entry, home), fixed: textsOf(lines).join("\n") })
+    found.push({ line, text: sentenceFor(entry, home) })
   }
-  return found
+  const fixed = textsOf(lines).join("\n")
+  return found.map((each) => ({ ...each, fixed }))
 }
 
 const textsOf = (lines: readonly Line[]): readonly string[] => lines.map(({ text }) => text)
 
-function firstMisplaced(entries: readonly Entry[]): readonly [Entry, Home] | undefined {
+function firstMisplaced(entries: readonly Entry[], lines: readonly string[]): readonly [Entry, Home] | undefined {
   for (const [i, entry] of entries.entries()) {
+    if (precedesUnreadLine(entry, lines)) break
     const home = homeOf(entry, entries[i - 1] ?? entry, entries)
     if (home) return [entry, home]
   }

@@ -11,7 +11,7 @@ export function indentOfNewLine(before: string, after: string): number {
   const entries = outlineOf([...linesAbove, ...end.split("\n").slice(1)], builtinShape)
   const entry = entries.findLast((each) => each.row === row)
   if (!entry) return indentOf(linesAbove[row] ?? "")
-  if (spansLines(entry.value)) return entry.end > row + 1 ? indentOf(end.split("\n")[1] ?? "") : entry.column + 2
+  if (spansLines(entry.value)) return entry.end > row + 1 ? indentOf(/\n( *\S)/.exec(end)?.[1] ?? "") : entry.column + 2
   // In a map, a key without a value is more likely a field that belongs elsewhere.
   const needsValue = isScalar(entry.shape) && entry.parent?.shape?.is !== "map"
   return entry.value !== "" || needsValue ? entry.column : columnWithin(entry, entries)

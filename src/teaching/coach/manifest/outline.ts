@@ -20,6 +20,7 @@ export interface Entry {
   readonly children: Entry[]
 }
 
+const blankLine = /^\s*(#|$)/
 const linePattern = /^( *)(-(?: +|$))?(?:([\w./-]+|"[^"]*"|'[^']*'):(?: +|$))?(.*)$/
 
 export const indentOf = (line: string): number => line.search(/[^ ]|$/)
@@ -28,7 +29,7 @@ export const indentOf = (line: string): number => line.search(/[^ ]|$/)
 export const lineageOf = (entry: Entry | undefined): readonly Entry[] =>
   entry ? [entry, ...lineageOf(entry.parent)] : []
 
-/** All entries in the order of the text, beginning with the document. */
+/** All entries in the order of the text, beginning with the document. A line that is none continues the one before. */
 export function outlineOf(lines: readonly string[], findShape: ShapeFinder): readonly Entry[] {
   const text = lines.join("\n")
   const topValue = (key: string): string => new RegExp(`^${key}: +["']?([\\w./-]+)`, "m").exec(text)?.[1] ?? ""
@@ -46,7 +47,7 @@ export function outlineOf(lines: readonly string[], findShape: ShapeFinder): rea
     const [, indent = "", dash = "", key, rest = ""] = linePattern.exec(line.trimEnd()) ?? []
     const continuesValue = line.trim() !== "" && indent.length > last.column && spansLines(last.value)
     if (!continuesValue) {
-      if (/^\s*(#|$)/.test(line)) continue
+      if (blankLine.test(line)) continue
       const value = rest.replace(/^&\S+ *|(^| +)#.*/g, "")
       if (dash !== "") add({ type: "item", key: "", value: key === undefined ? value : "", row, column: indent.length })
       if (key !== undefined)
@@ -58,8 +59,15 @@ export function outlineOf(lines: readonly string[], findShape: ShapeFinder): rea
 }
 
 /** Whether a value is a block of text, or has a bracket or quote that is still open. */
-export const spansLines = (value: string): boolean =>
-  /^[|>]/.test(value) || (/^[[{"']/.test(value) && !/.[\]}"']$/.test(value))
+export function spansLines(value: string): boolean {
+  const closer = { "[": "]", "{": "}", '"': '"', "'": "'" }[value.charAt(0)]
+  return closer === undefined ? /^[|>]/.test(value) : !value.slice(1).endsWith(closer)
+}
+
+/** Whether a line below this entry is neither an entry nor a part of its value, so that the outline may be wrong. */
+export function precedesUnreadLine({ row, end, value, children }: Entry, lines: readonly string[]): boolean {
+  return !spansLines(value) && lines.slice(row + 1, children[0]?.row ?? end).some((line) => !blankLine.test(line))
+}
 
 /** A dash may stand directly under the key of its list. */
 const encloses = (outer: Entry, { type, column }: Pick<Entry, "type" | "column">): boolean =>

@@ -64,7 +64,7 @@ export function Editor() {
   const taskId = useDraft(({ task }) => task?.id)
   const hasTree = useSettings(({ arrangement }) => arrangement === "project") && taskId === undefined
   const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
-  const hasMessage = useHasTaskMessage("pane") && taskId === undefined
+  const hasMessage = useHasTaskMessage(draft, "pane")
   const problemsId = useId()
   const isRefused = useDraft(({ applied }) => Boolean(applied?.finished.exit))
   const makeRoomForErrors = (): void => {

@@ -14,6 +14,7 @@ import { TaskEditor, WrittenYaml } from "./task-editor.tsx"
 import { TaskFeedback } from "./task-feedback.tsx"
 import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
+import { taskChecked } from "../../tools/coach/ask.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -130,7 +131,10 @@ function Feedback({ children, ...task }: FeedbackProps): ReactNode {
           <Button
             variant="secondary"
             disappears
-            onClick={() => setIsShown(true)}
+            onClick={() => {
+              setIsShown(true)
+              taskChecked()
+            }}
             data-asks-feedback
             data-testid="check"
           >

@@ -19,7 +19,7 @@ test.each([
   ["that line after Check", { marks: [error] }, "checked", "Line 5: `image` is missing."],
   ["a misplaced field, at once", { marks: [error, misplaced] }, "edited", "Line 7: Move it."],
   ["a text that was left for the terminal", { marks: [misplaced] }, undefined, undefined],
-  ["a refused text", { applied: applied("now", "error: no room") }, "submitted", "That was refused: no room."],
+  ["a refused text", { applied: applied("now", "error: no room") }, "submitted", "That failed: no room."],
   ["a text corrected since", { applied: applied("old", "error: old") }, "edited", t("lesson>check>unapplied")],
   ["an edit at Check", { applied: applied("old") }, "checked", t("lesson>check>unapplied")],
   ["an edit that was undone", { applied: applied("now") }, "checked", undefined],

@@ -34,6 +34,7 @@ export function draftMessage(t: Text, state: State, work: DraftWork | undefined)
 }
 
 function sentenceAt(t: Text, { line, hint, message, isSyntax }: Mark): string {
+  // Advice on a syntax error names its line itself.
   if (hint?.startsWith(`Line ${line} `)) return hint
   const problem = hint ?? (isSyntax ? t("why>error>syntax") : (plainError(t, message) ?? t("why>error>line")))
   return t("lesson>check>atLine", { line, problem })

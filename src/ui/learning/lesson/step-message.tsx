@@ -14,6 +14,7 @@ import { Button } from "../../widgets/button.tsx"
 import { TaskMessageSlot } from "../../widgets/slot.tsx"
 import { useText } from "../../widgets/text.ts"
 import { draftMessage } from "./draft-message.ts"
+import { isManifest } from "../../tools/editor/draft-kind.ts"
 
 interface Props {
   /** What there is to say about the open task's goal. */
@@ -28,8 +29,10 @@ export const noteClasses = "appear rounded-lg border border-l-3 border-line bord
 export function StepMessage({ ofGoal, children }: Props): ReactNode {
   const t = useText()
   const { store, work } = useStore(activeDraft)
-  const ofDraft = draftMessage(t, useStore(store), work)
   const hasCoach = useSettings(({ coach }) => coach)
+  const edited = useStore(store)
+  const marks = hasCoach ? edited.marks : edited.marks.map((mark) => ({ ...mark, hint: undefined, fix: undefined }))
+  const ofDraft = isManifest(edited) ? draftMessage(t, { ...edited, marks }, work) : undefined
   const note = useStore(coachStore, (state) => (hasCoach ? state.note : undefined))
   const choice = chooseMessage([
     ...(ofDraft ? [ofDraft] : []),

@@ -22,6 +22,8 @@ export function Trial(props: Props): ReactNode {
   const t = useText()
   const [isOpen, setIsOpen] = useState(false)
   const opener = useRef<HTMLElement>(undefined)
+  // The figure would cover a tool that opens.
+  useEffect(() => settings.subscribe((state, before) => state.openTabs !== before.openTabs && setIsOpen(false)), [])
   const close = (): void => {
     setIsOpen(false)
     opener.current?.focus()

@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import { isOnePane, useIsOnePane } from "../../platform/use-compact.ts"
 import { forget } from "../../tools/coach/ask.ts"
-import { draft, setDraftWork } from "../../tools/editor/draft.ts"
+import { activeDraft, draft, leaveDraft } from "../../tools/editor/draft.ts"
 import { isGuided } from "../../view-state/panes.ts"
 import {
   closePane,
@@ -28,19 +28,23 @@ export function useStepLayout(lesson: Lesson, part: Part, previous: Part | undef
   )
   const arranged = useRef<Part>(undefined)
   useEffect(() => {
-    forget()
-    setDraftWork(undefined)
     if (!hasStage) return
-    // After a restart of the step, the editor may hold the copy of an interrupted edit.
+    // The first run may follow a restart of the step, which keeps the tools that the learner has opened.
     if (arranged.current !== undefined || part.tasks.length === 0) closeUnused(layout, part, arranged.current !== part)
     arranged.current = part
     open(layout, isFinished)
   }, [layout, part, isFinished, hasStage])
+  useEffect(() => {
+    forget()
+    leaveDraft()
+  }, [part, isFinished])
   return layout
 }
 
 function closeUnused({ hasTerminal }: StepLayout, part: Part, isNewPart: boolean): void {
   const isEnding = part.tasks.length === 0
+  // A goal can pass while the learner is typing their next change.
+  if (!isNewPart && activeDraft.getState().work === "edited" && document.activeElement?.closest("[data-editor]")) return
   closeTab("task-editor")
   // A project is one piece of work, which keeps its tools.
   if (settings.getState().arrangement === "project" && !isEnding) return

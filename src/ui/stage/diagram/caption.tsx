@@ -67,14 +67,19 @@ export function CaptionStrip({ hasHint = true }: { readonly hasHint?: boolean })
 /** The runtime's own error fills several lines. The card states the fault, and the inspector has that text. */
 const withoutMessage = (line: EventLogLine): EventLogLine => ({ ...line, about: { ...line.about, message: "" } })
 
+/** The Apply button of a live object runs this command, whose JSON tells the learner nothing. */
+const mergePatch = /^kubectl patch (\S+\/\S+) .*--type=merge -p '/
+
 function CaptionText({ line }: { readonly line: EventLogLine }) {
+  const t = useText()
+  const target = line.say === "terminal/line" ? mergePatch.exec(String(line.about["line"]))?.[1] : undefined
   const { who, what } = formatLine(line.say === "pod/waiting" ? withoutMessage(line) : line)
   if (line.say === "play/said") return String(line.about["text"])
   return (
     <>
       <span className="mr-2 text-muted">{timeText(line.at)}</span>
       {who !== "" && <strong className="font-semibold">{line.tone === "learner" ? `${who} ` : `${who}: `}</strong>}
-      {what}
+      {target === undefined ? what : t("editor>object>sent", { target })}
     </>
   )
 }

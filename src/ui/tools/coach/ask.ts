@@ -1,6 +1,6 @@
 // Decides when to ask the coach. Every question follows something that the learner did, so an idle page asks none.
 import type { CommandReport, LessonReport } from "../../../worker/protocol/coach.ts"
-import { activeDraft, setDraftWork, draft, isPlaceholder, type Draft } from "../editor/draft.ts"
+import { activeDraft, leaveDraft, setDraftWork, draft, isPlaceholder, type Draft } from "../editor/draft.ts"
 import { isManifest } from "../editor/draft-kind.ts"
 import { unsavedPaths } from "../editor/files/copies.ts"
 import { askCoach } from "../../cluster/engine/connection.ts"
@@ -46,7 +46,7 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const { policy, booted, failed } = world.getState()
   const isOfTerminal = command?.phase === "ended" && place !== "editor"
   if (isLive || !policy.can.getAdvice || failed || !booted || !settings.getState().coach)
-    return isOfTerminal ? setDraftWork(undefined) : undefined
+    return isOfTerminal ? leaveDraft() : undefined
   const [asked, endedBefore] = [action, endedAtMillis]
   const unsavedFiles = unsavedPaths(draft.getState().tabs)
   const edited = activeDraft.getState().store.getState()
@@ -57,7 +57,7 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const editor = hasManifest ? { path, text } : undefined
   const { advice, isAttempt = false } =
     (await askCoach({ command, lesson: lesson?.report(), unsavedFiles, editor })) ?? {}
-  if (isOfTerminal && isAttempt) setDraftWork(undefined)
+  if (isOfTerminal && isAttempt) leaveDraft()
   // Of several mistakes in a row, the first is usually the cause of the others. Advice on a Check still replaces it.
   const keepsNote = about === "ended" && coachStore.getState().note !== undefined && (command !== undefined || !advice)
   const wasRunning = command?.phase === "running" || command?.phase === "waiting"
@@ -139,14 +139,15 @@ world.subscribe((state, before) => {
   }
 })
 
-// A lesson's Check button.
-onHostEvent((event) => {
-  if (event.type !== "check" || event.passed) return
+/** The learner has asked whether a lesson's task is done. */
+export function taskChecked(): void {
   if (activeDraft.getState().work === "edited") setDraftWork("checked")
   // Advice on a command that only looks does not answer whether the task is done.
   if (!coachStore.getState().note?.isAboutAttempt) dismissNote()
   void ask(undefined, undefined)
-})
+}
+
+onHostEvent((event) => event.type === "check" && !event.passed && taskChecked())
 
 function watchApply({ applied, applying, path, text }: Draft, before: Draft): void {
   if (applying && !before.applying) forget()

@@ -109,11 +109,21 @@ export const activeDraft = createStore<ActiveDraft>()(() => ({ store: draft }))
 export const setDraftWork = (work: DraftWork | undefined, store = activeDraft.getState().store): void =>
   activeDraft.setState({ store, work })
 
+/** The user has gone on elsewhere, so the reason for which the API server refused their text may no longer hold. */
+export function leaveDraft(): void {
+  const { store } = activeDraft.getState()
+  const { applied, marks } = store.getState()
+  if (applied?.finished.exit)
+    store.setState({ applied: undefined, marks: marks.filter(({ isFromServer }) => !isFromServer) })
+  setDraftWork(undefined)
+}
+
 /** Sets a text that the user has changed. */
 export function editDraft(text: string, store: DraftStore): void {
   if (text === store.getState().text) return
   setDraftText(text, store)
-  setDraftWork("edited", store)
+  // A command such as `kubectl edit` applies its text itself.
+  setDraftWork(store.getState().task ? undefined : "edited", store)
 }
 
 export const useDraft = <T>(select: (state: Draft) => T): T => useStore(use(DraftContext), select)

@@ -1,5 +1,6 @@
 import { RotateCcw, Undo2 } from "lucide-react"
 import { use, useEffect, useId, useState, type ReactNode } from "react"
+import { useStore } from "zustand"
 import { Button } from "../../widgets/button.tsx"
 import { FocusEscapeHint } from "../../widgets/focus-escape-hint.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -47,7 +48,8 @@ export function InlineFrame(props: Props): ReactNode {
   const { store, name, isEdited, isObject = false, onApply, onSave, onFocusText } = props
   const problemsId = useId()
   const isOnStage = use(EditsOnStage)
-  const hasMessage = useHasTaskMessage(isOnStage ? "pane" : "text")
+  const hasMessage = useHasTaskMessage(store, isOnStage ? "pane" : "text")
+  const wasRefused = useStore(store, ({ applied }) => Boolean(applied?.finished.exit))
   const { Large, cursor, requestLoad } = useLargeEditor()
   const editor = (
     <DraftContext value={store}>
@@ -76,7 +78,7 @@ export function InlineFrame(props: Props): ReactNode {
           <LimitNotice />
           {/* The author's text may be wrong on purpose, or may be a patch. */}
           {isEdited && <Problems id={problemsId} hasSummary={false} hasErrors={!hasMessage} />}
-          <Result hasProblemList={isEdited} isBrief={hasMessage} />
+          <Result hasProblemList={isEdited} isBrief={hasMessage || !wasRefused} />
           {!isOnStage && (
             <div className="flex items-center gap-1.5 border-t border-line p-1">
               <Buttons {...props} />

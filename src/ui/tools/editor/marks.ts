@@ -10,7 +10,7 @@ export interface Mark extends TextRange {
   /** Set for an "info" mark, which says that a field is not simulated: the message without the field's path. */
   readonly note?: string
   /** The coach's advice, in which `backticks` mark code. */
-  readonly hint?: string
+  readonly hint?: string | undefined
   readonly fix?: QuickFix | undefined
   /** Set if the text cannot be parsed. */
   readonly isSyntax?: boolean
@@ -78,13 +78,12 @@ export function withCorrections(marks: readonly Mark[], { corrections = [] }: Ch
     problems.find(({ isSyntax }) => isSyntax) ?? markAt(first.line) ?? leadingError(problems) ?? problems[0]
   const lines = text.split("\n")
   const corrected = (mark: Mark): Mark => {
-    const { hint: _, ...bare } = mark
     const correction = mark === leading ? first : corrections.slice(1).find(({ line }) => markAt(line) === mark)
-    if (!correction) return bare
+    if (!correction) return { ...mark, hint: undefined }
     const { line, fix } = correction
     const source = lines[line - 1] ?? ""
     const range = { line, column: source.search(/\S|$/) + 1, endColumn: source.trimEnd().length + 1 }
-    return { ...bare, ...range, hint: correction.text, fix }
+    return { ...mark, ...range, hint: correction.text, fix }
   }
   return marks.map(corrected).toSorted((a, b) => Number(!a.hint) - Number(!b.hint))
 }

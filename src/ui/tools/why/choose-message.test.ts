@@ -44,5 +44,5 @@ test.each([
     'The Deployment "a" is invalid: spec.selector: Invalid value: {"a":"b"}: field is immutable',
     "`selector` is not allowed",
   ],
-  ['Error from server (NotFound): pods "a" not found', 'That was refused: pods "a" not found.'],
+  ['Error from server (NotFound): pods "a" not found', 'That failed: pods "a" not found.'],
 ])("picks the point out of %j", (error, sentence) => expect(plainError(t, error)).toContain(sentence))

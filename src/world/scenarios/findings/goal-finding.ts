@@ -44,7 +44,8 @@ function goalIn({ script }: RunState, name: string): Goal | undefined {
 }
 
 /** A condition that always holds, or that asks whether something is not ready. */
-const generalCondition = /^true$|!(?:[\w.(]+|\w+\([^)]*\)\.(exists|all)\(.*)\.(ready|rolledOut)\b|\.ready *(<|== 0)/
+const generalCondition =
+  /^true$|!(?:[\w.(]+|\w+\([^)]*\)\.(exists|all)\(.*)\.(ready|rolledOut)\b|\.ready *(<|== (0|false))/
 
 /** Whether the author's advice on a goal answers a symptom that many mistakes have, as opposed to one mistake. */
 export function isAdviceGeneral(runState: RunState, reader: ClusterReader, name: string): boolean {
