@@ -172,6 +172,7 @@ test.describe("offline", () => {
     await terminal.run("git init notes")
     await terminal.expectText("Initialized empty Git repository")
     await page.getByTestId("lessons").click()
+    await page.getByTestId("open-practice").click()
     await page.getByTestId("random-drill").click()
     await expect(page.getByTestId("play-scenario")).toBeVisible()
   })

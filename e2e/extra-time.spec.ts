@@ -21,7 +21,7 @@ test("an instructor's link gives extra time, which lasts and reaches the sheet",
     ({ pathname }) => pathname === "/short.yaml",
     (route) => route.fulfill({ body: exam }),
   )
-  await page.goto("/?page=course")
+  await page.goto("/?page=instructors")
   await page.getByText("Extra time for one student").click()
   await page.goto(await page.getByLabel("Link with extra time").inputValue())
   await expect(page.getByTestId("extra-time")).toContainText("1.5 times as long")

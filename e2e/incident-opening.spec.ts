@@ -50,14 +50,12 @@ test("a link boots only its incident, shows the alert early, and holds a command
   await page.waitForFunction(() => performance.getEntriesByName("first-heartbeat").length > 0)
 })
 
-test("the course home and the debrief preload the incident that they open, and a reload continues it @long", async ({
+test("the practice page and the debrief preload the incident that they open, and a reload continues it @long", async ({
   page,
 }) => {
-  await page.goto("/?page=course")
+  await page.goto("/?page=practice")
   const button = page.getByRole("button", { name: "New incident" })
   await expect(button).toBeVisible()
-  await expect(page.getByTestId("on-call")).not.toBeInViewport()
-  await button.scrollIntoViewIfNeeded()
   await expectOpensPreloaded(page, button)
 
   const pane = page.getByTestId("scenario-pane")

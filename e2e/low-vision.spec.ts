@@ -66,6 +66,11 @@ test.describe("at 400% zoom", () => {
     await page.goto("/?page=course")
     await expect(page.getByRole("button", { name: /^Theme/ })).toBeInViewport({ ratio: 1 })
     await expectNothingCut(page)
+    for (const place of ["lessons", "practice", "instructors"]) {
+      await page.getByTestId(`open-${place}`).click()
+      await expectNothingCut(page)
+      await page.goBack()
+    }
     await page.goto("/?page=builder")
     await expect.poll(() => heightOf(page.locator("#builder-form"))).toBeGreaterThan(200)
     await expectNothingCut(page)

@@ -38,12 +38,14 @@ test("tasks open from their link, and each one's result is recorded for daily pr
   await expect(task).toContainText("5/5", { timeout: 60_000 })
 
   await page.getByRole("button", { name: "Leave practice" }).click()
+  await page.getByTestId("open-practice").click()
   await expect(page.getByTestId("practice")).toContainText("Tasks solved at the last attempt: 1 of 2")
   await expectAccessible(page)
   await page.getByRole("button", { name: "New CKAD exam" }).click()
   await expect(page.getByText(/\?scenario=ckad-b\d+/)).toBeVisible()
 
   await page.getByTestId("lessons").click()
+  await page.getByTestId("open-practice").click()
   await page.getByRole("link", { name: /^Daily practice/ }).click()
   await expect(page.getByTestId("check")).toBeVisible({ timeout: 60_000 })
 })

@@ -162,6 +162,7 @@ test("a sandboxed embed opens a lesson from the site, a URL and a zip, without C
   // An embed shows the course in its pane, and leaves the host's history alone.
   const entries = await page.evaluate(() => history.length)
   await frame.getByTestId("all-lessons").click()
+  await frame.getByTestId("open-lessons").click()
   await frame.getByTestId("path-ship").click()
   await frame.getByTestId("lesson-pods").click()
   await expect(frame.getByTestId("lesson-text")).toContainText("Pod")
@@ -301,6 +302,7 @@ test("an imported syllabus asks for a name once, and draws from it @long", async
   await page.goto("/?page=course")
   await page.getByTestId("course-folder").setInputFiles(term)
   await expect(page.getByTestId("syllabus-continue")).toHaveText("Start: Pods and sidecars")
+  await expect(page.getByTestId("open-instructors")).toBeHidden()
   await expectAccessible(page)
   await page.getByTestId("assignment-tidy").click()
   await expect(page.getByTestId("course-error")).toContainText("Enter your name first")

@@ -12,7 +12,9 @@ import { dismiss } from "../support/keyboard.ts"
 import { timeout } from "../support/timeout.ts"
 
 async function expectProgress(page: Page): Promise<void> {
+  await page.getByTestId("open-practice").click()
   await expect(page.getByTestId("scenario-no-endpoints")).toContainText("Passed · 10/10")
+  await page.goBack()
   await page.getByTestId("lesson-desired-state").click()
   await expectHalfDone(page)
   await expect(page.getByTestId("earlier-version")).toContainText("earlier version")

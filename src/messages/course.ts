@@ -10,7 +10,6 @@ export const course = {
   count: "{{done}} of {{all}}",
   start: "Start",
   continue: "Continue",
-  next: "Next",
   unfold: "Show all ({{all}})",
   fold: "Hide",
   lead: {
@@ -25,7 +24,7 @@ export const course = {
   status: { begun: "In progress", skimmed: "Tasks skipped", completed: "Completed" },
   today: "Today",
   todaysIncident: "Incident of the day",
-  todaysIncidentHint: "An alert fires. Find the cause and repair it. Everyone gets the same one.",
+  todaysIncidentHint: "Find the cause of an alert. Everyone gets the same one.",
   running: "Return to your scenario",
   paths: {
     title: "Choose a goal",
@@ -67,8 +66,21 @@ export const course = {
     needed: "Enter your name first: {{title}} is different for each student.",
   },
   lessonsOf: "Lessons: {{title}}",
-  mapHint: "Each lesson is below those that it builds on. All of them are open.",
-  view: { title: "Show lessons as", map: "Map", list: "Tracks" },
+  places: {
+    title: "More in this course",
+    lessons: "More lessons",
+    lessonsHint: "Every lesson by topic, and paths that lead to a goal.",
+    practice: "Practice and exams",
+    practiceHint: "Short tasks, drills, on-call incidents and timed exams.",
+  },
+  instructors: {
+    hint: "Build a course, script failures for your students, and grade their work.",
+    guide: "Guide for instructors",
+    guideHint: "Create a course, publish it, and see it as a student.",
+    faultsHint: "Break the open cluster by hand, for example during a lecture.",
+    builderHint: "Script a failure, with goals, hints and a solution.",
+    sheetHint: "Grade the files that your students hand in.",
+  },
   projects: {
     title: "Projects",
     hint: "Requirements instead of steps, on a cluster that you keep between sittings. Then Orrery attacks the result.",

@@ -9,7 +9,6 @@ export const incident = {
   topic: "Topic",
   anyTopic: "Any",
   start: "New incident",
-  today: "Incident of the day",
   noneAtLevel: "That topic has no incident at level {{level}}. Choose another level.",
   unknown: "{{code}} is not the code of an incident, or it is from a newer release of Orrery.",
   family: {

@@ -70,7 +70,6 @@ export const scenario = {
   direct: {
     title: "Instructor tools",
     open: "Open instructor tools",
-    hint: "Script a failure for your students, or inject faults by hand into the open cluster.",
     untitled: "Recorded scenario",
     fault: "Fault",
     strike: "Inject fault",

@@ -313,7 +313,7 @@ export interface LessonTitle extends Pick<
 
 export interface Course {
   readonly title: string
-  /** Whether its lessons are projects, which the course home lists apart from the map. */
+  /** Whether its lessons are projects, which are listed apart from the tracks. */
   readonly projects?: boolean | undefined
   readonly lessons: readonly LessonTitle[]
 }

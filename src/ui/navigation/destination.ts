@@ -5,8 +5,12 @@ import type { Assignment, DrillTitle, Files, LessonAssignment } from "../../teac
 import type { ScenarioRead, ScenarioSetup } from "../../worker/protocol/lesson.ts"
 import type { Source } from "../../worker/protocol/time.ts"
 
+/** The course home, and the pages that it leads to. */
+export const coursePages = ["course", "lessons", "practice", "instructors"] as const
+export type CoursePageName = (typeof coursePages)[number]
+
 /** The pages that take the whole window in place of the cluster. `app/address/pages.ts` has their components. */
-export const pageNames = ["course", "builder", "class"] as const
+export const pageNames = [...coursePages, "builder", "class"] as const
 export type PageName = (typeof pageNames)[number]
 
 export interface Page {

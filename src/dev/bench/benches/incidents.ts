@@ -48,7 +48,7 @@ const byLink: Route = (page, url, { level, seed }) =>
 
 const fromHome: Route = async (page, url, { level, seed }) => {
   await page.addInitScript((drawn) => void (Math.random = () => drawn / (1 << 30)), seed)
-  await page.goto(`${url}?page=course`)
+  await page.goto(`${url}?page=practice`)
   const offer = page.getByTestId("on-call")
   await offer.scrollIntoViewIfNeeded()
   await offer.getByRole("combobox").first().selectOption(String(level))

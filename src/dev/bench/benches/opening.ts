@@ -25,6 +25,7 @@ async function openLessons(page: Page, url: string): Promise<number> {
   const times: number[] = []
   for (const id of lessons) {
     await page.getByTestId("lessons").click()
+    await page.getByTestId("open-lessons").click()
     await page.getByTestId(`lesson-${id}`).waitFor()
     times.push(await page.evaluate(openedAfter, id))
   }

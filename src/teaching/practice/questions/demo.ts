@@ -17,7 +17,7 @@ export function demoScenario({ id, question, right }: Question, { setup = "", ru
         `Answer: ${right}.`,
         `Run \`${run}\``,
         shows,
-        "To return to your exam, open the KCNA-style exam on the course home.",
+        "To return to your exam, open the KCNA-style exam on the Practice page.",
       ].join("\n\n"),
       cluster: { profile: profileOfEdition(latestEdition), nodes: 2 },
       timeline: [

@@ -58,7 +58,8 @@ export function entryOf({ screen, overlay }: NavigationState): Entry | undefined
 }
 
 function pageEntry(page: Page): Entry {
-  const path = library.getState().catalog?.paths?.find(({ id }) => page.name === "course" && id === page.topic)
+  const showsPath = page.name === "course" || page.name === "lessons"
+  const path = library.getState().catalog?.paths?.find(({ id }) => showsPath && id === page.topic)
   return { query: pageQuery(page), title: path?.title ?? translateMessage(pages[page.name].title) }
 }
 

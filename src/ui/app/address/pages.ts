@@ -12,12 +12,14 @@ interface PageEntry {
 
 const onDemand = { placeholder: "late>coming", heavy: true } as const
 
+const CoursePage = lazyComponent(async () => (await import("../task-pane/course-page.tsx")).CoursePage, onDemand)
+
 /** To add a page, name it in `navigation/destination.ts` and list it here. Its address is "?page=NAME". */
 export const pages: Readonly<Record<PageName, PageEntry>> = {
-  course: {
-    title: "course>title",
-    Content: lazyComponent(async () => (await import("../task-pane/course-page.tsx")).CoursePage, onDemand),
-  },
+  course: { title: "course>title", Content: CoursePage },
+  lessons: { title: "lesson>title", Content: CoursePage },
+  practice: { title: "practice>title", Content: CoursePage },
+  instructors: { title: "course>teach", Content: CoursePage },
   class: {
     title: "course>board",
     Content: lazyComponent(async () => (await import("../../instructor/board/board.tsx")).Board, onDemand),

@@ -22,6 +22,7 @@ import { openSandbox, openSitePage } from "../../navigation/links.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { pageOn } from "../../navigation/screen.ts"
 import { OtherTab } from "./other-tab.tsx"
+import { useOfferedPages } from "../../learning/course/offered-pages.ts"
 
 /** Shows the open page of the site, or else the cluster (`children`). */
 export function PageGate({ children }: { readonly children: ReactNode }): ReactNode {
@@ -47,8 +48,8 @@ export function PageGate({ children }: { readonly children: ReactNode }): ReactN
 
 const LanguageMenu = lazyComponent(async () => (await import("./language-menu.tsx")).LanguageMenu)
 
-/** Only the instructor of a live class has a link to its board. */
-const listedPages: readonly PageName[] = ["course", "builder"]
+/** The header links to these only while one of them is open. */
+const instructorPages: readonly PageName[] = ["instructors", "builder"]
 
 const themeIcons = { system: SunMoon, light: Sun, dark: Moon } as const
 const link =
@@ -58,6 +59,9 @@ function SiteHeader({ current }: { readonly current: PageName | undefined }): Re
   const t = useText()
   const hasLanguages = useLanguages().length > 1
   const theme = useSettings((state) => state.theme)
+  const learnerPages = useOfferedPages().filter((name) => !instructorPages.includes(name))
+  const listedPages =
+    current && instructorPages.includes(current) ? (["course", ...instructorPages] as const) : learnerPages
   return (
     <header className="flex h-10 shrink-0 items-center gap-3 border-b border-line bg-surface px-3 max-[520px]:gap-0.5 max-[350px]:px-1.5">
       <Title />
@@ -71,8 +75,8 @@ function SiteHeader({ current }: { readonly current: PageName | undefined }): Re
             href={pageQuery({ name })}
             onOpen={() => openSitePage(name)}
             aria-current={name === current ? "page" : undefined}
-            // A phone has room only for the links that learners need.
-            className={name === "builder" ? `${link} max-[520px]:hidden` : link}
+            // A phone has no room for the pages that the course home links to.
+            className={name === "course" ? link : `${link} max-[520px]:hidden`}
           >
             {t(pages[name].title)}
           </SiteLink>

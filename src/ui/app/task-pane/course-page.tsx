@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import { CourseHome } from "../../learning/home/home.tsx"
+import { CoursePages } from "../../learning/home/course-pages.tsx"
 import { ProgressTransfer } from "../saved-work/progress-transfer.tsx"
 
-/** The course home, with the backup of all saved work. */
-export const CoursePage = (): ReactNode => <CourseHome backup={<ProgressTransfer />} />
+/** The pages of the course, with the backup of all saved work. */
+export const CoursePage = (): ReactNode => <CoursePages backup={<ProgressTransfer />} />

@@ -38,7 +38,7 @@ export interface Imported {
   readonly url: string | undefined
 }
 
-interface LibraryState {
+export interface LibraryState {
   readonly catalog: Catalog | undefined
   readonly imported: readonly Imported[]
   /** Why the last attempt to load something failed. */
@@ -138,6 +138,9 @@ export const courseIdIn = (state: LibraryState): string | undefined =>
 /** The assignments of all syllabuses in order. */
 export const assignmentsIn = (state: LibraryState): readonly Assignment[] =>
   syllabusesIn(state).flatMap(({ weeks }) => weeks.flatMap(({ assignments }) => assignments))
+
+export const isAssigned = (state: LibraryState, key: string): boolean =>
+  assignmentsIn(state).some((each) => "key" in each && each.key === key)
 
 /** Shows an error if a link names a lesson or drill that the site does not have. An embed has its own message. */
 export function reportIfUnknown(name: string): void {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import type { LearningPath } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../../../teaching/lessons/progress.ts"
-import { lessonAfter, lessonsOnPath, lessonToContinue, matches, pickDrill } from "./overview.ts"
+import { itemsAround, lessonAfter, lessonsOnPath, lessonToContinue, matches, pickDrill } from "./overview.ts"
 
 const lessons = Object.entries({ pods: ["D1.3"], dns: ["A3.6", "K2.1"], services: ["K2.1"] }).map(([id, exam]) => ({
   id,
@@ -57,4 +57,14 @@ test("a random drill is one not passed yet, while there is one", () => {
   const passed = { passed: true, points: 1, pointsMax: 1, endedAt: 1 }
   expect(pickDrill(drills, { a: passed }, 0)?.name).toBe("b")
   expect(pickDrill(drills, { a: passed, b: passed }, 0)?.name).toBe("a")
+})
+
+test.each([
+  [undefined, 3, [1, 2, 3]],
+  [1, 3, [1, 2, 3]],
+  [3, 3, [2, 3, 4]],
+  [5, 3, [3, 4, 5]],
+  [5, 9, [1, 2, 3, 4, 5]],
+])("around item %s, a list with room for %i shows %j", (current, count, shown) => {
+  expect(itemsAround([1, 2, 3, 4, 5], current, count)).toEqual(shown)
 })

@@ -53,7 +53,7 @@ export function lessonAfter(
 }
 
 /** The ids of those lessons and of all that they need, directly or not. */
-export function withPrerequisites(ids: readonly string[], lessons: readonly LessonTitle[]): ReadonlySet<string> {
+function withPrerequisites(ids: readonly string[], lessons: readonly LessonTitle[]): ReadonlySet<string> {
   const found = new Set(ids)
   for (const id of found) for (const need of lessons.find((each) => each.id === id)?.needs ?? []) found.add(need)
   return found
@@ -101,4 +101,11 @@ export function pickDrill(
 export function hoursOf(lessons: readonly LessonTitle[]): number {
   const total = lessons.reduce((sum, { minutes }) => sum + minutes, 0)
   return Math.ceil(total / 30) / 2
+}
+
+/** At most `count` consecutive items, with `current` as near to their middle as the ends allow. */
+export function itemsAround<T>(items: readonly T[], current: T | undefined, count: number): readonly T[] {
+  const centred = items.findIndex((item) => item === current) - Math.floor(count / 2)
+  const start = Math.max(0, Math.min(centred, items.length - count))
+  return items.slice(start, start + count)
 }

@@ -5,11 +5,16 @@ import { importedAs } from "./library.ts"
 /** A second name for a drill, for links. Its own name, such as "no-scheduler", often gives its cause away. */
 export const neutralNameOf = (drill: string): string => `drill-${fingerprint(drill, 1).slice(0, 6)}`
 
-/** The address of the full page with a lesson or scenario open, also from within an embed. */
-export function pageLink(parameter: "lesson" | "scenario", target: string): string {
+/** The address of the full page with that query, also from within an embed. */
+export function siteLink(query: string): string {
   const page = location.pathname.replace(/(frame|sandboxed)(\.html)?$/, "index.html")
+  return new URL(page + query, location.href).href
+}
+
+/** The address of a lesson or scenario. */
+export function pageLink(parameter: "lesson" | "scenario", target: string): string {
   const exam = parameter === "scenario" && new URLSearchParams(location.search).has("exam") ? "&exam" : ""
-  return new URL(`${page}?${parameter}=${encodeURIComponent(target)}${exam}`, location.href).href
+  return siteLink(`?${parameter}=${encodeURIComponent(target)}${exam}`)
 }
 
 export type Linked = LessonTitle | Pick<DrillTitle, "path" | "name" | "difficulty">

@@ -1,4 +1,4 @@
-import { CalendarDays, Siren } from "lucide-react"
+import { Siren } from "lucide-react"
 import { useEffect, useRef, useState, type ReactNode } from "react"
 import { seconds } from "../../../core/base/time.ts"
 import { codeInName, levels, type Level } from "../../../teaching/practice/incidents/code.ts"
@@ -8,13 +8,12 @@ import { startNewIncident, usePreloadedIncident } from "../scenario/runner/next-
 import { useIsInView } from "../../platform/use-is-in-view.ts"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
-import { pastIncidents, todaysIncident, type PastIncident } from "../practice/generate-incident.ts"
+import { pastIncidents, type PastIncident } from "../practice/generate-incident.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
-import { openScenario } from "../../navigation/links.ts"
 
 const select = "min-w-0 rounded-card border border-line-strong bg-canvas px-1.5 py-1 text-text"
 
-/** The course home's offer of generated incidents, and the learner's record. */
+/** The offer of generated incidents, and the learner's record. */
 export function OnCall(): ReactNode {
   const t = useText()
   const [level, setLevel] = useState<Level>(1)
@@ -53,11 +52,8 @@ export function OnCall(): ReactNode {
         </label>
       </div>
       <ButtonRow>
-        <Button icon={Siren} variant="primary" onClick={() => startNewIncident(level, family)}>
+        <Button icon={Siren} variant="secondary" onClick={() => startNewIncident(level, family)}>
           {t("incident>start")}
-        </Button>
-        <Button icon={CalendarDays} onClick={() => openScenario({ name: todaysIncident })}>
-          {t("incident>today")}
         </Button>
       </ButtonRow>
       <IncidentRecord />

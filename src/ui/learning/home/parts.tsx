@@ -10,6 +10,7 @@ import { openLesson } from "../../navigation/links.ts"
 
 export const card = "rounded-xl border border-line bg-raised"
 export const clickableCard = `${card} text-left transition-colors duration-120 hover:border-accent`
+export const textLink = "justify-self-start py-1 text-body font-medium text-accent hover:underline"
 
 interface SectionProps {
   readonly title: string

@@ -1,24 +1,43 @@
 import type { ReactNode } from "react"
-import { card, LessonLink, Section, StatusIcon, useLessonStatus } from "./parts.tsx"
-import type { LessonTitle } from "../../../teaching/lessons/contract.ts"
+import { card, LessonLink, Section, StatusIcon, textLink, useLessonStatus } from "./parts.tsx"
+import type { LearningPath, LessonTitle } from "../../../teaching/lessons/contract.ts"
 import { useText } from "../../widgets/text.ts"
-import type { ChosenPath } from "../course/chosen-path.ts"
-import { hoursOf } from "../course/overview.ts"
+import { SiteLink } from "../../widgets/site-link.tsx"
+import { linkToPlace } from "./place.ts"
+import { hoursOf, itemsAround } from "../course/overview.ts"
 import { TitleText } from "./title-text.tsx"
 
-interface Props extends ChosenPath {
+interface Props {
+  /** A course without paths lists all of its lessons. */
+  readonly path?: LearningPath
+  readonly lessons: readonly LessonTitle[]
   readonly next: LessonTitle | undefined
 }
 
-/** A path's lessons as a numbered list. */
+const listedMax = 27
+
+/** A path's lessons as a numbered list. Of a long path, it has those around the next lesson. */
 export function PathOutline({ path, lessons, next }: Props): ReactNode {
   const t = useText()
-  const hours = t("course>paths>hours", { count: hoursOf(lessons) })
+  if (lessons.length === 0) return null
+  const hours = hoursOf(lessons) > 0 ? ` · ${t("course>paths>hours", { count: hoursOf(lessons) })}` : ""
+  const listed = itemsAround(lessons, next, listedMax)
   return (
-    <Section title={`${path.title} · ${hours}`} about={path.summary} testId="path-outline">
+    <Section
+      title={(path?.title ?? t("lesson>title")) + hours}
+      about={path?.summary}
+      controls={
+        listed.length < lessons.length && (
+          <SiteLink {...linkToPlace("lessons")} className={textLink}>
+            {t("course>unfold", { all: lessons.length })}
+          </SiteLink>
+        )
+      }
+      testId="path-outline"
+    >
       <ol className={`${card} gap-x-3 p-2 @2xl:columns-2 @5xl:columns-3`}>
-        {lessons.map((lesson, index) => (
-          <Row key={lesson.folder} lesson={lesson} number={index + 1} isNext={lesson === next} />
+        {listed.map((lesson) => (
+          <Row key={lesson.folder} lesson={lesson} number={lessons.indexOf(lesson) + 1} isNext={lesson === next} />
         ))}
       </ol>
     </Section>
@@ -38,6 +57,7 @@ function Row({ lesson, number, isNext }: RowProps): ReactNode {
     <li className="break-inside-avoid" aria-current={isNext ? "step" : undefined}>
       <LessonLink
         lesson={lesson}
+        data-testid={`lesson-${lesson.id}`}
         className={`flex items-center gap-2 rounded-lg px-2 py-1.5 hover:bg-hover ${isNext ? "bg-accent/10 font-semibold" : ""}`}
       >
         <span className="grid w-5 shrink-0 place-items-center text-small text-muted" aria-hidden="true">
@@ -48,7 +68,7 @@ function Row({ lesson, number, isNext }: RowProps): ReactNode {
           {status !== "new" && <span className="sr-only">, {t(`course>status>${status}`)}</span>}
         </span>
         <span className="shrink-0 text-small font-normal text-muted">
-          {t("lesson>minutes", { minutes: lesson.minutes })}
+          {lesson.minutes > 0 && t("lesson>minutes", { minutes: lesson.minutes })}
         </span>
       </LessonLink>
     </li>

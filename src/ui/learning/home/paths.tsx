@@ -21,7 +21,7 @@ interface Props {
   readonly onChoose: (id: string | undefined) => void
 }
 
-/** The paths by goal. Choosing one narrows the map, and decides which lesson comes next. */
+/** The paths by goal. Choosing one narrows the list of lessons, and decides which lesson comes next. */
 export function Paths({ paths, chosen, onChoose }: Props): ReactNode {
   const t = useText()
   const all = lessonsIn(useLibrary())

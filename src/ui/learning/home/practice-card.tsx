@@ -9,7 +9,7 @@ import { newSetName } from "../practice/task-sets.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { openScenario } from "../../navigation/links.ts"
 
-/** The course home's offer of generated exams. */
+/** The offer of generated exams. */
 export function PracticeCard(): ReactNode {
   const t = useText()
   const attempts = attemptsIn(useProgress(({ scenarios }) => scenarios))
@@ -23,7 +23,7 @@ export function PracticeCard(): ReactNode {
         {examNames.map((exam) => (
           <Button
             icon={Timer}
-            variant="primary"
+            variant="secondary"
             key={exam}
             onClick={() => openScenario({ name: newSetName({ kind: "exam", exam }) })}
           >

@@ -8,15 +8,15 @@ import { SiteLink } from "../../widgets/site-link.tsx"
 import { importedAs, lessonsIn, useLibrary } from "../course/library.ts"
 import { remaining } from "../course/overview.ts"
 import { pageLink, targetOf } from "../course/page-link.ts"
-import { clickableCard, LessonLink, Pause, StatusIcon, useLessonStatus } from "./parts.tsx"
+import { card, clickableCard, LessonLink, Pause, StatusIcon, useLessonStatus } from "./parts.tsx"
 import { TitleText } from "./title-text.tsx"
 import { openScenario, returnToScenario } from "../../navigation/links.ts"
 import { newSeed } from "../scenario/runner/actions.ts"
 
-const item = `${clickableCard} flex h-full items-start gap-2.5 p-3 [&>svg]:mt-0.5`
+const item = "flex h-full items-start gap-2.5 rounded-lg p-3 hover:bg-hover [&>svg]:mt-0.5"
 
 export const CardGrid = ({ children }: { readonly children: ReactNode }): ReactNode => (
-  <ol className="grid grid-cols-1 gap-2 @xl:grid-cols-2 @4xl:grid-cols-3">{children}</ol>
+  <ol className={`${card} grid grid-cols-1 gap-x-3 p-2 @xl:grid-cols-2 @4xl:grid-cols-3`}>{children}</ol>
 )
 
 const Facts = ({ facts }: { readonly facts: readonly (string | false | undefined)[] }): ReactNode => (
@@ -27,7 +27,7 @@ const Facts = ({ facts }: { readonly facts: readonly (string | false | undefined
 )
 
 /** A lesson's summary, duration, status and unfinished prerequisites. */
-export function LessonFacts({ lesson }: { readonly lesson: LessonTitle }): ReactNode {
+function LessonFacts({ lesson }: { readonly lesson: LessonTitle }): ReactNode {
   const t = useText()
   const { summary, minutes, needs } = lesson
   const status = useLessonStatus(lesson)
@@ -128,7 +128,7 @@ export function Group({ title, items, about, controls, testId, isFolded = false 
   const done = items.filter((each) => ("id" in each ? journeys[each.id]?.doneAt : scenarios[each.name]?.passed)).length
   if (items.length === 0) return null
   return (
-    <div className="grid grid-cols-1 gap-2 pt-1" data-testid={testId}>
+    <div className="grid grid-cols-1 gap-2 pt-3" data-testid={testId}>
       <div className="flex min-h-7 flex-wrap items-center gap-x-3">
         <h3 className="text-[15px] font-semibold">{title}</h3>
         <span className="mr-auto text-small text-muted">{t("course>count", { done, all: items.length })}</span>

@@ -7,7 +7,7 @@ import { navigate } from "../../navigation/navigate.ts"
 import { quizName } from "./name.ts"
 import { TimeFactorLabel } from "../course/extra-time-note.tsx"
 
-/** The course home's offer of the multiple-choice exam, and the learner's best result. */
+/** The offer of the multiple-choice exam, and the learner's best result. */
 export function QuizOffer(): ReactNode {
   const t = useText()
   const best = useProgress(({ scenarios }) => scenarios[quizName])
@@ -19,7 +19,7 @@ export function QuizOffer(): ReactNode {
         <TimeFactorLabel factor={best?.timeFactor} />
       </p>
       <ButtonRow>
-        <Button icon={ListChecks} variant="primary" onClick={() => void navigate({ overlay: "quiz" })}>
+        <Button icon={ListChecks} variant="secondary" onClick={() => void navigate({ overlay: "quiz" })}>
           {t("quiz>open")}
         </Button>
       </ButtonRow>
