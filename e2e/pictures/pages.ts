@@ -44,5 +44,4 @@ export async function newCoursePage(setup: Setup, directory: string): Promise<Pa
   return page
 }
 
-export const closeEditor = (page: Page): Promise<void> =>
-  page.locator("header").getByRole("button", { name: "Editor", exact: true }).click()
+export const closeEditor = (page: Page): Promise<void> => page.getByTestId("close-editor").click()

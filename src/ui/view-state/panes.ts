@@ -1,5 +1,6 @@
 // Where each tool appears, and which tools are open.
 import { isLive } from "../platform/is-live.ts"
+import { hasContentFor, type ContentKind } from "./cluster-contents.ts"
 
 const tabPanes = {
   lesson: "task",
@@ -53,7 +54,7 @@ const initialTabs: Readonly<Record<Arrangement, readonly Tab[]>> = {
   practice: ["terminal"],
   exam: ["terminal"],
   docked: [],
-  sandbox: ["editor", "events", "traffic", "terminal"],
+  sandbox: ["editor", "terminal"],
 }
 
 export const initialPanes = (arrangement: Arrangement): Panes => ({
@@ -101,6 +102,11 @@ export const withoutPane = (panes: Panes, pane: PaneName): Panes => ({
   maximized: panes.maximized === pane ? undefined : panes.maximized,
 })
 
-/** The tabs that a tab bar lists: those that are open, and those that the arrangement always offers. */
-export const listedTabs = ({ openTabs, arrangement }: Panes): readonly Tab[] =>
-  allTabs.filter((tab) => tab !== "lesson" && (openTabs.includes(tab) || initialTabs[arrangement].includes(tab)))
+/** The tabs that a tab bar lists: those that are open, and those that the arrangement offers. */
+export function listedTabs(panes: Panes & { readonly clusterContents?: readonly ContentKind[] }): readonly Tab[] {
+  const { openTabs, arrangement, clusterContents = [] } = panes
+  const isOffered = (tab: Tab): boolean =>
+    initialTabs[arrangement].includes(tab) ||
+    (arrangement === "sandbox" && paneOf(tab) === "dock" && hasContentFor(clusterContents, tab))
+  return allTabs.filter((tab) => tab !== "lesson" && (openTabs.includes(tab) || isOffered(tab)))
+}

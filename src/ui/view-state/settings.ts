@@ -1,5 +1,6 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
+import type { ContentKind } from "./cluster-contents.ts"
 import type { PacketCategory } from "./packet-categories.ts"
 import type { WhyQuestion } from "./why-question.ts"
 import {
@@ -64,6 +65,8 @@ export interface Settings extends Panes {
   readonly whyQuestion: WhyQuestion | "nothing" | undefined
   /** The namespaces hidden from the diagram, the object list and the event log. */
   readonly hiddenNamespaces: readonly string[]
+  /** What the open cluster has had in it. */
+  readonly clusterContents: readonly ContentKind[]
   /** The message categories hidden from the diagram. */
   readonly hiddenPackets: readonly PacketCategory[]
   /** The search text. Objects whose names lack it are dimmed. */
@@ -93,6 +96,7 @@ const defaults: Settings = {
   whyQuestion: undefined,
   // The namespace of the cluster's own components is hidden at first.
   hiddenNamespaces: ["kube-system"],
+  clusterContents: [],
   hiddenPackets: [],
   search: "",
   open: undefined,
@@ -209,6 +213,9 @@ export const closeWhy = (): void => settings.setState({ whyQuestion: undefined }
 export const searchFor = (search: string): void => settings.setState({ search })
 
 export const hideNamespaces = (hiddenNamespaces: readonly string[]): void => settings.setState({ hiddenNamespaces })
+
+export const setClusterContents = (clusterContents: readonly ContentKind[]): void =>
+  settings.setState({ clusterContents })
 
 export const hidePackets = (hiddenPackets: readonly PacketCategory[]): void => settings.setState({ hiddenPackets })
 

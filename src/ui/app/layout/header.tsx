@@ -6,8 +6,8 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { isGuided, isTabShown, type Panes, type Tab } from "../../view-state/panes.ts"
-import { showTab, toggleTab, useSettings } from "../../view-state/settings.ts"
+import { isGuided, isTabShown, type Tab } from "../../view-state/panes.ts"
+import { showTab, toggleTab, useSettings, type Settings } from "../../view-state/settings.ts"
 import { useCompact, useIsPhone } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
@@ -20,6 +20,7 @@ import { pageQuery } from "../../navigation/destination.ts"
 import { openCourseHome } from "../../navigation/links.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { titleOn } from "../../navigation/screen.ts"
+import { hasContentFor } from "../../view-state/cluster-contents.ts"
 
 const MainMenu = lazyComponent(async () => (await import("./main-menu.tsx")).MainMenu)
 
@@ -31,8 +32,12 @@ export const HeaderBar = ({ children }: { readonly children: ReactNode }): React
   </header>
 )
 
-function offeredTools(panes: Panes): readonly Tab[] {
-  if (!isGuided(panes)) return ["editor", "terminal", "browser", "objects"]
+const mainTools: readonly Tab[] = ["editor", "terminal", "browser", "objects"]
+
+function offeredTools(panes: Settings): readonly Tab[] {
+  if (panes.arrangement === "sandbox")
+    return mainTools.filter((tab) => panes.closedTabs.includes(tab) || hasContentFor(panes.clusterContents, tab))
+  if (!isGuided(panes)) return mainTools
   if (panes.arrangement === "project") return ["editor", "terminal", "browser"]
   return panes.closedTabs.filter((tab) => tab === "terminal")
 }

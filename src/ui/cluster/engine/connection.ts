@@ -64,6 +64,7 @@ import {
   showSpeed,
 } from "./world.ts"
 import type { DiagramRequest } from "../../../worker/protocol/diagram.ts"
+import { noteClusterContents } from "./contents.ts"
 import { hideAddonNamespaces } from "./addon-namespaces.ts"
 import type { Moment, Replayed } from "../../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
@@ -577,6 +578,7 @@ function applyFrame(frame: Frame): void {
   traffic.take(hops, frame.now, wallMillis)
   mergeFrame(frame, new Set(watched))
   hideAddonNamespaces()
+  noteClusterContents()
   for (const listener of frameListeners) listener()
   if (needsNextFrame(frame, before)) frameScheduler.soon()
   else if (frame.isIdle && !showsRequests(world.getState())) frameScheduler.atNextSecond()

@@ -37,7 +37,10 @@ export function TabBar({
   const t = useText()
   const all = useTerminalTabs((state) => state.tabs)
   const activity = useStore(activities)
-  const listed = all.filter((each) => each.type !== "page" || each === tab)
+  const open = all.filter((each) => each.type !== "page" || each === tab)
+  // With one shell on the laptop there is nothing to choose, and the prompt names the machine.
+  const isLoneLaptop = open.length === 1 && tab.host === undefined && !activity[tab.id]?.sshHost
+  const listed = isLoneLaptop ? [] : open
   return (
     <TerminalBarSlot.Content fallbackClassName="h-8 shrink-0 border-b border-line px-1.5">
       <Tabs.Root
@@ -46,23 +49,25 @@ export function TabBar({
         activationMode="manual"
         className="flex h-full items-center gap-0.5"
       >
-        <TabList label={t("terminal>places")} value={tab.id}>
-          {listed.map((each) => (
-            <Tabs.Trigger
-              key={each.id}
-              value={each.id}
-              className="h-6 shrink-0 rounded-card px-2 text-small text-muted hover:bg-hover hover:text-text data-[state=active]:bg-hover data-[state=active]:text-text"
-              data-testid={`place-${each.host ?? each.type}${each.number > 1 ? `-${each.number}` : ""}`}
-              onClick={() => showTerminalTab(each.id)}
-            >
-              {each.type === "page"
-                ? t("terminal>page")
-                : activity[each.id]?.sshHost
-                  ? `${activity[each.id]?.sshHost} (ssh)`
-                  : `${each.host ?? t("terminal>laptop")}${each.number > 1 ? ` ${each.number}` : ""}`}
-            </Tabs.Trigger>
-          ))}
-        </TabList>
+        {!isLoneLaptop && (
+          <TabList label={t("terminal>places")} value={tab.id}>
+            {listed.map((each) => (
+              <Tabs.Trigger
+                key={each.id}
+                value={each.id}
+                className="h-6 shrink-0 rounded-card px-2 text-small text-muted hover:bg-hover hover:text-text data-[state=active]:bg-hover data-[state=active]:text-text"
+                data-testid={`place-${each.host ?? each.type}${each.number > 1 ? `-${each.number}` : ""}`}
+                onClick={() => showTerminalTab(each.id)}
+              >
+                {each.type === "page"
+                  ? t("terminal>page")
+                  : activity[each.id]?.sshHost
+                    ? `${activity[each.id]?.sshHost} (ssh)`
+                    : `${each.host ?? t("terminal>laptop")}${each.number > 1 ? ` ${each.number}` : ""}`}
+              </Tabs.Trigger>
+            ))}
+          </TabList>
+        )}
         {/* These empty, hidden panels only give each tab a panel to refer to. The real content is the rest of the terminal, which has its own label. */}
         {listed.map((each) => (
           <Tabs.Content key={each.id} value={each.id} forceMount hidden tabIndex={-1} />

@@ -18,6 +18,7 @@ import { NamespaceFilter } from "../../../tools/objects/namespace-filter.tsx"
 import { useSettings } from "../../../view-state/settings.ts"
 import { isCalm } from "../../../view-state/panes.ts"
 import { FiringAlerts } from "./firing-alerts.tsx"
+import { hasContentFor } from "../../../view-state/cluster-contents.ts"
 
 const OptionsMenu = lazyComponent(async () => (await import("./options-menu.tsx")).OptionsMenu)
 const label = "@max-[940px]/diagram:sr-only"
@@ -31,8 +32,14 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
   const isWhole = useDirection((state) => state.isWhole)
   const isCameraMoved = useFocus((state) => state.isCameraMoved)
   const isSearching = useSettings(({ search }) => search !== "")
-  const isProject = useSettings(({ arrangement }) => arrangement === "project") && !presenting
   const hasAllTools = useSettings((state) => !isCalm(state) || state.maximized === "diagram") && !presenting
+  const hasNamespaces = useSettings(
+    ({ arrangement, clusterContents }) =>
+      arrangement !== "sandbox" || hasContentFor(clusterContents, "namespace-filter"),
+  )
+  const hasSizeButton = useSettings(
+    ({ arrangement, maximized }) => maximized === "diagram" || arrangement === "project" || arrangement === "scenario",
+  )
   return (
     <PaneBar data-diagram-toolbar>
       <ViewTabs />
@@ -68,9 +75,9 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
         <IconButton icon={Maximize} label={t("views>option>fit-view>name")} onClick={fitDiagram} data-testid="fit" />
       )}
       {presenting && <PresentationControls />}
-      {hasAllTools && <NamespaceFilter testId="filter" />}
+      {hasAllTools && hasNamespaces && <NamespaceFilter testId="filter" />}
       <IconMenu menu={OptionsMenu} label={t("views>tools>options")} data-testid="diagram-options" />
-      {(hasAllTools || isProject) && <PaneButtons pane="diagram" isClosable={false} />}
+      {hasSizeButton && !presenting && <PaneButtons pane="diagram" isClosable={false} />}
     </PaneBar>
   )
 }
@@ -88,7 +95,9 @@ function PresentationControls() {
       if (key === "Escape" && !document.querySelector("[role=menu], [role=dialog]")) stopPresenting()
     }
     const focusTabs = (): void =>
-      document.querySelector<HTMLElement>("[aria-controls=diagram-view][aria-selected=true]")?.focus()
+      document
+        .querySelector<HTMLElement>("[data-diagram-toolbar] :is([aria-selected=true], [aria-haspopup=menu])")
+        ?.focus()
     document.documentElement.toggleAttribute("data-presenting", true)
     addEventListener("keydown", onKey, true)
     focusTabs()

@@ -2,16 +2,25 @@ import * as Tabs from "@radix-ui/react-tabs"
 import type { ReactNode } from "react"
 import { offeredViews, showView, useDiagramView } from "../../../view-state/diagram-view.ts"
 import { isCalm } from "../../../view-state/panes.ts"
-import { useSettings } from "../../../view-state/settings.ts"
+import { useSettings, type Settings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { TabList, TabTrigger } from "../../../widgets/tab-list.tsx"
+import { hasContentFor } from "../../../view-state/cluster-contents.ts"
+import { useShallow } from "zustand/react/shallow"
+import type { DiagramView } from "../../../../teaching/lessons/contract.ts"
 
-/** In a lesson, a view gets its tab when it is first shown. The diagram's menu has the others. */
+function suggestedViews(state: Settings): readonly DiagramView[] {
+  if (state.arrangement === "sandbox") return offeredViews.filter((id) => hasContentFor(state.clusterContents, id))
+  return isCalm(state) ? [] : offeredViews
+}
+
+/** A view that the activity does not suggest gets its tab when it is first shown. The diagram's menu has them all. */
 export function ViewTabs(): ReactNode {
   const t = useText()
   const view = useDiagramView((state) => state.view)
   const visited = useDiagramView((state) => state.visited)
-  const listed = useSettings(isCalm) ? offeredViews.filter((id) => id === view || visited.includes(id)) : offeredViews
+  const suggested = useSettings(useShallow(suggestedViews))
+  const listed = offeredViews.filter((id) => id === view || visited.includes(id) || suggested.includes(id))
   if (listed.length === 1) return <h2 className="flex-1 px-2.5 font-medium">{t(`views>name>${view}`)}</h2>
   return (
     <Tabs.Root value={view} onValueChange={showView} className="h-full min-w-0 flex-1">
