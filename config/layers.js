@@ -77,8 +77,8 @@ export const layers = {
   "src/ui/learning": [["course"], ["practice", "quiz"], ["lesson"], ["scenario"], ["exam"], ["home"], ["live-class"]],
   "src/ui/instructor": [["builder", "grading", "lecture"], ["board"]],
   "src/ui/app": [
-    ["accessibility", "manual", "palette", "routes", "saved-work"],
-    ["task-pane"],
+    ["accessibility", "manual", "routes", "saved-work"],
+    ["palette", "task-pane"],
     ["address", "dock"],
     ["layout"],
     ["live", "live-class"],

@@ -56,7 +56,8 @@ test("forms, the timeline and the YAML edit one draft, which survives invalid te
 test("a recorded solution passes the check, and the link opens the scenario without it @long", async ({ page }) => {
   await skipSlowMotion(page)
   await page.goto("./?sandbox")
-  await clickControl(page, "menu-builder")
+  await clickControl(page, "menu-instructors")
+  await page.getByRole("main").getByRole("link", { name: "Scenario builder" }).click()
   await scriptBadRelease(page)
   await field(page, "Within").fill("5m")
   await openTab(page, "Solution")

@@ -3,7 +3,7 @@ import type { Page } from "@playwright/test"
 import { pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { focusAndPress, press } from "./support/keyboard.ts"
-import { diagramItem, openMenuByKeyboard, savePicture } from "./support/page.ts"
+import { diagramItem, openMenuByKeyboard, openSubmenuByKeyboard, savePicture } from "./support/page.ts"
 import { viewports } from "./support/sample.ts"
 
 // At this size, the editor is a plain text area.
@@ -51,7 +51,7 @@ test("by keyboard: undo a crash, repeat it with a 30 s toleration, compare both 
   await expect(page.getByTestId("fork-toast")).toContainText("before crash node-2")
   await crashWithToleration(30)
 
-  await focusAndPress(page.getByTestId("main-menu"), "Enter")
+  await openSubmenuByKeyboard(page, "main-menu", "tools-menu")
   await focusAndPress(page.getByTestId("menu-compare"), "Enter")
   await expect(page.getByTestId("run-finding")).toContainText(
     /from 3 to 2 for 5 min( 1?\d s)? on “main”, and fell from 3 to 2 for 3\d s on “before crash node-2”/,

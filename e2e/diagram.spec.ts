@@ -4,18 +4,20 @@ import { expect, test, type Locator, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { focusAndPress, pressShortcut } from "./support/keyboard.ts"
 import {
+  clickControl,
   diagramItem,
   download,
   elapsedSeconds,
   expectAccessible,
   openSubmenuByKeyboard,
   shareLink,
+  showView,
 } from "./support/page.ts"
 import { deployment, service, situations } from "./support/situations.ts"
 
 const view = (page: Page): Locator => page.getByTestId("diagram-view")
 const box = (page: Page, prefix: string): Locator => page.locator(`[data-box^="${prefix}"]`)
-const show = (page: Page, id: string): Promise<void> => page.getByTestId(`view-${id}`).click()
+const show = (page: Page, id: string): Promise<void> => showView(page, id)
 
 /** Checks that the facts are in the rendered text, with nothing hovered or selected, and no text is under 12 px. */
 async function expectFacts(within: Locator, ...facts: readonly (string | RegExp)[]): Promise<void> {
@@ -176,7 +178,7 @@ test("cards stay in place, and the user can pan, zoom and choose what they show"
   await page.getByTestId("fit").click()
   await expect.poll(() => node.boundingBox()).toEqual(opening)
 
-  await page.getByTestId("diagram-options").click()
+  await clickControl(page, "display")
   const toggle = async (submenu: string, name: string): Promise<void> => {
     await focusAndPress(page.getByTestId(`display-${submenu}`), "ArrowRight")
     await focusAndPress(page.getByRole("menuitemcheckbox", { name }), "Enter")

@@ -4,7 +4,7 @@ import { join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
 import { experimentLesson } from "../src/worker/fixtures/experiment-lesson.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
-import { expectAccessible, expectNoHorizontalOverflow } from "./support/page.ts"
+import { clickControl, expectAccessible, expectNoHorizontalOverflow } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
 test.use({ viewport: { width: 1366, height: 700 } })
@@ -56,8 +56,7 @@ test("on a phone, the experiment is the step's surface", async ({ page }) => {
 
 test("the editor's example takes the stage, and fits it @long", async ({ page }) => {
   await EngineDriver.open(page)
-  await page.getByTestId("examples").click()
-  await page.getByTestId("experiment-example").click()
+  await clickControl(page, "experiment-example")
   await page.getByTestId("play-draft").click()
   await expectRun(page)
   const slider = page.getByRole("slider", { name: "periodSeconds" })

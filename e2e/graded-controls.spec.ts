@@ -82,12 +82,12 @@ async function returnTo(page: Page, branch: number): Promise<void> {
 
 /** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
 const notInRun =
-  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|Experiment:|^option (Open|Lesson|Drill|Run scenario)/i
+  /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|Experiment:|^option (Open|Lesson|Practice|Drill|Run scenario)/i
 /** These run a command that the student could type, and that would remove the cause or print it. */
 const commands = /^menuitem (Delete|Force|Drain|Edit$)/
 /** These are many and alike, or slow down all that follows. */
 const longOnly =
-  /^menuitem .*\.yaml$|Install |^button Examples|^input |Screen reader|Theme|^menuitemradio 1\/|^menuitemcheckbox/
+  /^menuitem .*\.yaml$|Install |^button Examples|^input |Screen reader|Theme|^menuitemradio 1\/|^menuitemcheckbox|in the diagram:|^option Turn /
 const isSkipped = (name: string): boolean =>
   notInRun.test(name) || commands.test(name) || (!isLongRun && longOnly.test(name))
 

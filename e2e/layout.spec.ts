@@ -85,7 +85,8 @@ test("actions are captioned with reduced motion, and announced to screen readers
   await EngineDriver.open(page)
   await page.getByTestId("play").click()
   await diagramItem(page, "node-1").click({ button: "right" })
-  await page.getByTestId("process-kubelet").click()
+  await focusAndPress(page.getByTestId("machine-processes"), "ArrowRight")
+  await focusAndPress(page.getByTestId("process-kubelet"), "ArrowRight")
   await page.getByTestId("action-process/kill").click()
   await expect(page.getByTestId("caption")).toContainText("You killed kubelet on node-1.")
 

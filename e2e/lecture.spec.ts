@@ -6,7 +6,7 @@ import { decode } from "modern-gif"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { addMoment, chooseFromLectureMenu } from "./support/lecture.ts"
-import { clickControl, shareLink } from "./support/page.ts"
+import { openShare, shareLink } from "./support/page.ts"
 
 const notes = "Wait for an answer from the back row"
 
@@ -140,7 +140,7 @@ test("a lesson and a drill are shared by their address @long", async ({ page }) 
     await page.goto(`/${query}`)
     await page.getByTestId("step-menu").or(page.getByTestId("play-scenario")).waitFor()
     if (query.includes("scenario")) await page.getByTestId("play-scenario").click()
-    await clickControl(page, "menu-share")
+    await openShare(page)
     await expect(page.getByTestId("share-short-link")).toHaveValue(page.url())
     expect(page.url()).toMatch(/\?(lesson=rbac|scenario=drill-\w+)$/)
   }

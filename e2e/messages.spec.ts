@@ -81,7 +81,7 @@ test("no text on any screen lies outside the message catalogue", async ({ page }
   await scan("following")
   await pressIfOffered(page.getByTestId("run-on"))
   await scanPopup("help-dialog", "menu-help")
-  await scanPopup("menu-help", "main-menu")
+  await scanPopup("menu-help", "help-menu")
   await scanPopup("palette", "menu-palette")
   await scanPopup("fresh-nodes", "fresh-cluster")
   await scanPopup("share-link", "share-open")
@@ -91,13 +91,22 @@ test("no text on any screen lies outside the message catalogue", async ({ page }
     await page.getByTestId("close-drawer").click()
     await scanPopup("menu", `menu-${id}`)
   }
-  for (const tab of ["editor", "browser", "objects", "terminal", "traffic", "compare", "outline", "events"] as const) {
+  for (const tab of ["editor", "browser", "objects", "terminal", "traffic", "outline", "events"] as const) {
     await showTool(page, tab)
     await scan(tab)
   }
+  await clickControl(page, "menu-palette")
+  await page.getByTestId("palette-show-compare").click()
+  await page.getByTestId("tab-compare").waitFor()
+  await scan("compare")
   await page.getByTestId("lessons").click()
   await page.getByTestId("lesson-start").waitFor()
-  await scan("lessons")
+  await scan("home")
+  for (const place of ["lessons", "practice", "instructors"]) {
+    await page.getByTestId(`open-${place}`).click()
+    await scan(place)
+    await page.getByRole("banner").getByRole("link").first().click()
+  }
   await page.getByTestId("lesson-start").click()
   await page.getByTestId("lesson-action").waitFor()
   await scan("lesson")

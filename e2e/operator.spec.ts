@@ -2,7 +2,7 @@
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { Terminal } from "./support/terminal.ts"
-import { showTool } from "./support/page.ts"
+import { clickControl, showTool } from "./support/page.ts"
 
 test("an operator survives a failed download, reconciles, and crashes only its Pod in an endless loop @long", async ({
   page,
@@ -15,8 +15,7 @@ test("an operator survives a failed download, reconciles, and crashes only its P
     "kubectl create rolebinding mirror --clusterrole=edit --serviceaccount=default:config-mirror; " +
       "kubectl create configmap sky --from-literal=color=blue; kubectl label configmap sky mirror=true",
   )
-  await page.getByRole("button", { name: "Examples" }).click()
-  await page.getByTestId("operator-example").click()
+  await clickControl(page, "operator-example")
   await page.getByRole("button", { name: /^Deploy/ }).click()
   // The engine stops when the download fails, and would not answer the driver.
   await page.getByTestId("play").click()

@@ -5,7 +5,7 @@ import { application } from "../src/dev/testing/argocd.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { frameOf, openDocumentation } from "./support/host-page.ts"
-import { elapsedSeconds, expectAccessible } from "./support/page.ts"
+import { elapsedSeconds, expectAccessible, showView } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 
 const shop = readFileSync("lessons/examples/shop.yaml", "utf8")
@@ -67,7 +67,7 @@ test("a bad commit is deployed, raises an alert, is found in a graph and is reve
 
 test("the Metrics view installs monitoring, and completes, runs and saves a query @long", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
-  await page.getByTestId("view-metrics").click()
+  await showView(page, "metrics")
   await page.getByRole("button", { name: "Install monitoring" }).click()
   await cluster.advanceUntil(page.getByTestId("metrics"), 30)
   await cluster.advance(90)

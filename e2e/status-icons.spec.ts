@@ -34,7 +34,7 @@ for (const [name, media] of sample(
       await expectAccessible(page)
       await dismiss(page)
     }
-    for (const opener of ["card-node-1", "diagram-options", "filter", "main-menu", "fresh-cluster", "namespaces"]) {
+    for (const opener of ["card-node-1", "diagram-options", "display", "main-menu", "fresh-cluster", "namespaces"]) {
       if (opener === "namespaces") await clickControl(page, "menu-objects")
       if (opener.startsWith("card")) await page.getByTestId(opener).click({ button: "right" })
       else await clickControl(page, opener)
@@ -65,7 +65,7 @@ test("pointing at a Service fades other wires, and hidden namespaces can be show
   const proxy = page.getByTestId("card-pods/kube-system/kube-proxy-a2x9d")
   await expect(proxy).toBeHidden()
 
-  await page.getByTestId("filter").click()
+  await clickControl(page, "display-namespaces")
   await page.getByRole("menuitemcheckbox", { name: /kube-system/ }).click()
   await dismiss(page)
   await expect(proxy).toBeVisible()
@@ -94,7 +94,7 @@ test("a menu offers only the actions that apply @long", async ({ page }) => {
     await dismiss(page)
     return items
   }
-  const nodeActions = ["remove-machine", "command-edit", "command-cordon", "command-delete"]
+  const nodeActions = ["manage-node"]
   expect(await offered("node-2")).toEqual(["host/restart", "link/partition", ...nodeActions])
   expect(await offered("node-3")).toEqual([
     "host/resume",

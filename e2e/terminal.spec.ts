@@ -230,6 +230,7 @@ test("kubectl edit offers a link to the editor, where Ctrl-Enter returns the tex
 
 test("commands run by buttons are listed beside the shells @long", async ({ page, cluster }) => {
   await openMenuByKeyboard(page, "node-1")
+  await focusAndPress(page.getByTestId("manage-node"), "ArrowRight")
   await page.getByTestId("command-cordon").click()
   const toast = page.getByTestId("command-toast")
   await cluster.advanceUntil(toast.filter({ hasText: "node/node-1 cordoned" }))

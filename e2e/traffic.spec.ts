@@ -66,7 +66,7 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await expect(path).toContainText("Request failed: timed out after 2.0 s")
   await tabAndPress(page, "path-choice", "ArrowUp")
   await expect(path).toContainText("HTTP 200 after 11 ms")
-  await focusAndPress(page.getByTestId("main-menu"), "Enter")
+  await openSubmenuByKeyboard(page, "main-menu", "tools-menu")
   await focusAndPress(page.getByTestId("menu-outline"), "Enter")
   await expect(page.getByTestId("outline").getByText(/^users: .*10 req\/s[.,] 100% success/)).toBeVisible()
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
@@ -143,7 +143,8 @@ test("the traffic pane says how an outage without endpoints ended, and that a st
 
 test("a message type can be hidden by keyboard", async ({ page }) => {
   await openMockEngine(page, "traffic")
-  await openSubmenuByKeyboard(page, "diagram-options", "packets")
+  await openSubmenuByKeyboard(page, "diagram-options", "display")
+  await focusAndPress(page.getByTestId("packets"), "ArrowRight")
   const heartbeats = page.getByRole("menuitemcheckbox", { name: "Heartbeats" })
   await expect(heartbeats).toBeChecked()
   await focusAndPress(heartbeats, "Space")

@@ -1,7 +1,7 @@
 // Actions and checks for the manifest editor.
 import { expect, type Locator, type Page } from "@playwright/test"
-import { flushFocusChanges, press } from "./keyboard.ts"
-import { showTool } from "./page.ts"
+import { press } from "./keyboard.ts"
+import { clickControl, showTool } from "./page.ts"
 
 export const monaco = (page: Page): Locator => page.getByTestId("editor").getByTestId("monaco")
 
@@ -28,9 +28,7 @@ export async function pasteText(page: Page, text: string): Promise<void> {
 }
 
 export async function loadExample(page: Page, name: string): Promise<void> {
-  await page.getByTestId("examples").click()
-  await page.getByTestId(`example-${name}`).click()
-  await flushFocusChanges(page)
+  await clickControl(page, `example-${name}`)
 }
 
 /** The draft in local storage. The editor saves it half a second after the last change. */

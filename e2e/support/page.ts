@@ -117,12 +117,20 @@ export async function runFromPalette(page: Page, query: string): Promise<void> {
 
 /** The items of each menu and submenu. */
 const menus = {
-  "main-menu": /^(clusters|theme-menu|instructor-menu|menu-(?!builder$)[a-z]+)$/,
+  "main-menu": /^(clusters|(theme|instructor|tools|help)-menu|menu-(sandbox|share|palette))$/,
+  "tools-menu": /^menu-(terminal|editor|browser|details|objects|events|traffic|compare|outline|timeline)$/,
+  "help-menu": /^menu-(help|glossary|manual)$/,
   clusters: /^fresh-cluster$/,
   "theme-menu": /^theme-(light|dark|system)$/,
-  "instructor-menu": /^menu-builder$/,
+  "instructor-menu": /^menu-(faults|instructors)$/,
   "step-menu": /^(leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
-  "diagram-options": /^knowledge-menu$/,
+  "diagram-options": /^(views|display)$/,
+  views: /^choose-view-/,
+  display: /^(knowledge-menu|display-namespaces)$/,
+  examples: /^(example-(web|shop)$|examples-)/,
+  "examples-pods": /^example-bad-image$/,
+  "examples-configuration": /^example-config-map/,
+  "examples-advanced": /^(operator|experiment)-example$/,
   "knowledge-menu": /^knowledge-[A-Z]/,
   "speed-menu": /^(speed-(1\/10|1|5|20|100)×|other-speeds|time-menu)$/,
   "other-speeds": /^speed-\d/,
@@ -164,6 +172,12 @@ export async function showTool(page: Page, tool: Tab): Promise<void> {
   else await clickControl(page, `menu-${tool}`)
 }
 
+/** Shows a view by its tab, or from the diagram's menu if it has none. */
+export async function showView(page: Page, view: string): Promise<void> {
+  const hasTab = await page.getByTestId(`view-${view}`).isVisible()
+  await clickControl(page, hasTab ? `view-${view}` : `choose-view-${view}`)
+}
+
 /** Clicks a control and returns the path of the file that it downloads. */
 export async function download(control: Locator): Promise<string> {
   const [file] = await Promise.all([control.page().waitForEvent("download"), control.click()])
@@ -202,9 +216,15 @@ export async function heartbeatRing(page: Page, name: string): Promise<number> {
   return Number.parseFloat((await page.getByTestId(`ring-${name}`).getAttribute("stroke-dasharray")) ?? "") / 100
 }
 
+/** Share is in the header where that has room for it, and otherwise in the main menu. */
+export async function openShare(page: Page): Promise<void> {
+  await page.getByTestId("main-menu").waitFor()
+  await clickControl(page, (await page.getByTestId("share-open").isVisible()) ? "share-open" : "menu-share")
+}
+
 /** Opens the Share dialog and returns its link. */
 export async function shareLink(page: Page): Promise<string> {
-  await clickControl(page, "menu-share")
+  await openShare(page)
   await expect(page.getByTestId("share-link")).toHaveValue(/#orrery/)
   return page.getByTestId("share-link").inputValue()
 }

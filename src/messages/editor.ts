@@ -23,6 +23,13 @@ export const editor = {
   applyHint: "Apply this YAML with kubectl apply -f - (Ctrl+Enter)",
   applying: "Applying…",
   examples: "Examples",
+  exampleGroup: {
+    pods: "Pods and their failures",
+    configuration: "Configuration and storage",
+    networking: "Services and Ingress",
+    scheduling: "Scheduling and scaling",
+    advanced: "Operators and experiments",
+  },
   examplesTitle: "Example manifests",
   replaces: "An example replaces the Scratch tab's text. You can undo this.",
   undo: "Restore previous text",

@@ -10,6 +10,7 @@ export const files = {
   saveAs: "Save as…",
   download: "Download",
   none: "No files yet. Create one from the File menu.",
+  others: "Examples and system files",
   onLaptop: "Files shared with the terminal",
   name: "File name",
   cancel: "Cancel",

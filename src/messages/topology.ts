@@ -13,6 +13,8 @@ export const topology = {
   addNodeHint: "Starts a worker machine, whose kubelet registers a Node",
   addZone: "Add a zone",
   addZoneHint: "Starts with one node",
+  processes: "Processes",
+  manageNode: "Manage node",
   removeNode: "Remove the machine…",
   removeNodeHint: "Permanently removes the machine and its disk",
   removeZoneHint: "Removes every machine in the zone",

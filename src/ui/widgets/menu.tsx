@@ -105,27 +105,38 @@ interface SubmenuProps {
   readonly id: string
   readonly icon?: LucideIcon
   readonly name: string
+  readonly hint?: string
   readonly children: ReactNode
 }
 
-export function Submenu({ id, icon: Icon, name, children }: SubmenuProps): ReactNode {
+export function Submenu({ id, icon: Icon, name, hint, children }: SubmenuProps): ReactNode {
   return (
     <Dropdown.Sub>
       <Dropdown.SubTrigger className={`${itemStyle} data-[state=open]:bg-hover`} data-testid={id}>
         <span className="w-[15px] text-muted">{Icon && <Icon size={15} strokeWidth={1.75} aria-hidden="true" />}</span>
-        <span className="grow">{name}</span>
+        <span className="grow">
+          {name}
+          {hint && <span className="block text-tiny text-muted">{hint}</span>}
+        </span>
         <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" className="text-muted" />
       </Dropdown.SubTrigger>
-      <Dropdown.Portal>
-        <Dropdown.SubContent
-          // On a phone there is no room beside the menu, so the submenu lies over it.
-          sideOffset={innerWidth < 640 ? -230 : 4}
-          collisionPadding={8}
-          className="floating appear z-40 max-h-(--radix-dropdown-menu-content-available-height) max-w-[min(360px,100vw-48px)] min-w-44 overflow-y-auto p-1"
-        >
-          {children}
-        </Dropdown.SubContent>
-      </Dropdown.Portal>
+      <SubmenuContent>{children}</SubmenuContent>
     </Dropdown.Sub>
   )
 }
+
+/** Where a submenu has no room beside its menu, as on a phone, this moves it over the menu and into the window. */
+const intoWindow =
+  "[--overflow:max(0px,100%_-_var(--radix-popper-available-width))] data-[side=left]:left-(--overflow) data-[side=right]:right-(--overflow)"
+
+export const SubmenuContent = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <Dropdown.Portal>
+    <Dropdown.SubContent
+      sideOffset={4}
+      collisionPadding={8}
+      className={`${intoWindow} floating appear relative z-40 max-h-(--radix-dropdown-menu-content-available-height) max-w-[min(360px,100vw-48px)] min-w-44 overflow-y-auto p-1`}
+    >
+      {children}
+    </Dropdown.SubContent>
+  </Dropdown.Portal>
+)

@@ -2,13 +2,12 @@ import * as Dialog from "@radix-ui/react-dialog"
 import { BookOpen, Clapperboard, Eye, GraduationCap, Library } from "lucide-react"
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from "react"
 import type { Text } from "../../../messages/format.ts"
-import { exampleNames } from "../../tools/editor/example-names.ts"
-import { loadExample } from "../../tools/editor/load-example.ts"
+import { allExamples } from "../../tools/editor/example-groups.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 import { can } from "../../cluster/engine/policy.ts"
 import { clusterText } from "../../cluster/saving/label.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { setSelection, showTab, closeDialog } from "../../view-state/settings.ts"
+import { setSelection, settings, showTab, closeDialog } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { typedAhead } from "../../platform/typed-ahead.ts"
 import { zonesOf } from "../../tools/actions/machine-removal.ts"
@@ -18,10 +17,19 @@ import { actionsOfCluster } from "../../tools/actions/cluster-actions.ts"
 import { actionsOfHost, actionsOfProcess, failureImpactAction, isDrawn } from "../../tools/actions/machine-actions.ts"
 import { actionsOfNode, actionsOfObject } from "../../tools/actions/object-actions.ts"
 import { actionsOfPage } from "../../tools/actions/page-actions.ts"
-import { drillsIn, lessonsIn, loadLibrary, useLibrary } from "../../learning/course/library.ts"
-import { openCluster, openCourseHome, openLesson, openScenario } from "../../navigation/links.ts"
+import { drillsIn, lessonsIn, useLibrary } from "../../learning/course/library.ts"
+import { openCluster, openLesson, openScenario } from "../../navigation/links.ts"
 import { useSavedClusters } from "../../cluster/saving/cluster-list.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
+import { useOfferedPages } from "../../learning/course/offered-pages.ts"
+import { currentScreen } from "../../navigation/navigate.ts"
+import { lessonOn } from "../../navigation/screen.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { actionsOfDiagram } from "../../stage/diagram/toolbar/actions.ts"
+import { terminalActions } from "../../tools/terminal/options-menu.tsx"
+import { fileCommands } from "../../tools/editor/files/file-menu.tsx"
+import { backupActions } from "../saved-work/backup-actions.ts"
+import { coursePageAction, faultsAction, sandboxAction } from "./site-actions.ts"
 
 /** The command palette, which finds every available action by name. */
 export function Palette() {
@@ -36,7 +44,12 @@ export function Palette() {
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
   const targets = useMemo(() => (isThere ? targetsOf(t) : []), [t, isThere])
   const entries = useMemo(
-    () => [...actionsOfPage(t), ...actionsOfCluster(t, zonesOf(world.getState().hosts.values())).flat(), ...texts],
+    () => [
+      ...actionsOfPage(t),
+      ...actionsOfCluster(t, zonesOf(world.getState().hosts.values())).flat(),
+      ...menuEntries(t),
+      ...texts,
+    ],
     [t, texts],
   )
   const found = useMemo(() => find(entries, targets, query), [entries, targets, query])
@@ -181,20 +194,35 @@ function Row({
   )
 }
 
+/** What the menus of the header, the diagram, the editor and the terminal offer, besides the page's actions. */
+function menuEntries(t: Text): readonly Entry[] {
+  const { arrangement } = settings.getState()
+  const isLab = lessonOn(currentScreen())?.lab !== undefined
+  const files = (isLab ? [] : fileCommands(t)).map((action) => ({
+    ...action,
+    name: `${t("files>menu")}: ${action.name}`,
+    run() {
+      showTab("editor")
+      action.run()
+    },
+  }))
+  if (arrangement === "exam") return files
+  const site = [arrangement === "sandbox" ? faultsAction(t) : sandboxAction(t), ...backupActions(t)]
+  return [...(isLive || isEmbedded ? [] : site), ...files, ...terminalActions(t), ...actionsOfDiagram(t)]
+}
+
 /** Entries for saved clusters, lessons, scenarios and examples. */
 function useContentEntries(t: Text): readonly Entry[] {
   const clusters = useSavedClusters((state) => state.clusters)
   const here = useCurrentCluster(({ id }) => id)
   const library = useLibrary()
-  useEffect(() => {
-    if (!isLive) void loadLibrary()
-  }, [])
+  const pages = useOfferedPages()
   return useMemo(() => {
-    const examples = exampleNames.map((name) => ({
-      id: `example-${name}`,
+    const examples = allExamples(t).map(({ id, title, load }) => ({
+      id,
       icon: BookOpen,
-      name: t("palette>example", { title: t(`example>${name}`) }),
-      run: () => void loadExample(name).then(() => showTab("editor")),
+      name: t("palette>example", { title }),
+      run: () => void load().then(() => showTab("editor")),
     }))
     if (isLive) return examples
     return [
@@ -206,7 +234,7 @@ function useContentEntries(t: Text): readonly Entry[] {
           name: t("palette>cluster", { cluster: clusterText(t, each) }),
           run: () => openCluster(each.id),
         })),
-      { id: "shelf", icon: GraduationCap, name: t("palette>shelf"), run: openCourseHome },
+      ...pages.filter((page) => !isEmbedded || page === "course").map((page) => coursePageAction(t, page)),
       ...lessonsIn(library).map(({ id, title }) => ({
         id: `lesson-${id}`,
         icon: GraduationCap,
@@ -221,7 +249,7 @@ function useContentEntries(t: Text): readonly Entry[] {
       })),
       ...examples,
     ]
-  }, [t, library, clusters, here])
+  }, [t, library, clusters, here, pages])
 }
 
 /** The targets of the palette's actions: the machines, with their processes, and the API objects. */

@@ -1,13 +1,12 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { Download, Trash2, Upload } from "lucide-react"
+import { Download, Trash2 } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { useText } from "../../widgets/text.ts"
 import { MenuHeading } from "../../widgets/menu.tsx"
 import { download } from "../../platform/download.ts"
-import { chooseBackup } from "../../platform/choose-file.ts"
 import { clusterDetails, clusterName, clusterText, isSandboxCluster } from "../../cluster/saving/label.ts"
 import type { Backup, SavedCluster } from "../../cluster/saving/cluster-store.ts"
-import { downloadBackup } from "./backup/download.ts"
+import { backupActions } from "./backup-actions.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { MenuItems } from "../../widgets/menu-items.tsx"
 import { menuAction, pageActions } from "../../tools/actions/page-actions.ts"
@@ -53,14 +52,7 @@ function BackupActions(): ReactNode {
       {isEvictable && (
         <Dropdown.Label className="px-2 py-1 text-tiny text-muted">{t("savedWork>evictable")}</Dropdown.Label>
       )}
-      <Dropdown.Item className={item} onSelect={() => void downloadBackup()} data-testid="download-backup">
-        <Download size={14} aria-hidden="true" className="shrink-0 text-muted" />
-        {t("savedWork>downloadBackup")}
-      </Dropdown.Item>
-      <Dropdown.Item className={item} onSelect={chooseBackup} data-testid="restore-backup">
-        <Upload size={14} aria-hidden="true" className="shrink-0 text-muted" />
-        {t("savedWork>restoreBackup")}
-      </Dropdown.Item>
+      <MenuItems actions={backupActions(t)} />
     </>
   )
 }

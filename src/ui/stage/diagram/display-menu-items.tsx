@@ -13,7 +13,6 @@ export function DisplayMenuItems(): ReactNode {
     all.filter((each) => (each === item ? isOn : chosen.includes(each)))
   return (
     <>
-      <MenuHeading>{t("views>display>title")}</MenuHeading>
       <Submenu id="display-parts" name={t("views>display>parts")}>
         {diagramParts.map((part) => (
           <Choice

@@ -1,18 +1,23 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { ChevronRight, Copy } from "lucide-react"
+import { ChevronRight, Copy, Cpu, Wrench } from "lucide-react"
 import { createPortal } from "react-dom"
 import { unreachable } from "../../../core/base/assert.ts"
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { can } from "../../cluster/engine/policy.ts"
 import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
-import { actionsOfHost, actionsOfProcess, failureImpactAction } from "../../tools/actions/machine-actions.ts"
+import {
+  actionsOfProcess,
+  commonActionsOfHost,
+  failureImpactAction,
+  replacementActions,
+} from "../../tools/actions/machine-actions.ts"
 import { actionsOfNode, actionsOfObject } from "../../tools/actions/object-actions.ts"
 import { tryCopy } from "../../cluster/engine/try-copy.ts"
 import { subjectOf } from "../../view-state/selection.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { useText } from "../../widgets/text.ts"
-import { useFocusFirstItem } from "../../widgets/menu.tsx"
+import { Submenu, SubmenuContent, useFocusFirstItem } from "../../widgets/menu.tsx"
 import { StatusShape } from "../../widgets/shape.tsx"
 import { focus, cardElement, useFocus, closeMenu } from "../../view-state/diagram-focus.ts"
 import { processCondition, processLook } from "./process-status.ts"
@@ -85,16 +90,24 @@ function HostItems({ name }: { readonly name: string }) {
   const processes = host.processes.filter(
     (process) => !cardElement(`${name}/${process.name}`) && actionsOfProcess(t, host, process).length > 0,
   )
+  const upkeep = [...(node ? actionsOfNode(t, node) : []), ...replacementActions(t, host)]
   return (
     <>
       <Heading>{name}</Heading>
-      <MenuItems actions={actionsOfHost(t, host)} />
-      {processes.length > 0 && <Line />}
-      {processes.map((process) => (
-        <ProcessMenu key={process.name} host={host} process={process} />
-      ))}
-      {node && <Line />}
-      {node && <MenuItems actions={actionsOfNode(t, node)} />}
+      <MenuItems actions={commonActionsOfHost(t, host)} />
+      {processes.length + upkeep.length > 0 && <Line />}
+      {processes.length > 0 && (
+        <Submenu id="machine-processes" icon={Cpu} name={t("topology>processes")}>
+          {processes.map((process) => (
+            <ProcessMenu key={process.name} host={host} process={process} />
+          ))}
+        </Submenu>
+      )}
+      {upkeep.length > 0 && (
+        <Submenu id="manage-node" icon={Wrench} name={t("topology>manageNode")}>
+          <MenuItems actions={upkeep} />
+        </Submenu>
+      )}
     </>
   )
 }
@@ -114,15 +127,9 @@ function ProcessMenu({ host, process }: { readonly host: HostView; readonly proc
         <span className="text-tiny text-muted">{t(`process>${condition}`)}</span>
         <ChevronRight size={14} strokeWidth={1.75} aria-hidden="true" className="shrink-0 text-muted" />
       </Dropdown.SubTrigger>
-      <Dropdown.Portal>
-        <Dropdown.SubContent
-          sideOffset={4}
-          collisionPadding={8}
-          className="floating appear z-40 max-w-[min(380px,calc(100vw-16px))] min-w-56 p-1"
-        >
-          <MenuItems actions={actionsOfProcess(t, host, process)} />
-        </Dropdown.SubContent>
-      </Dropdown.Portal>
+      <SubmenuContent>
+        <MenuItems actions={actionsOfProcess(t, host, process)} />
+      </SubmenuContent>
     </Dropdown.Sub>
   )
 }

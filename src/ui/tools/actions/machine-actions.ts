@@ -48,36 +48,35 @@ export const machineActions = (t: Text, actions: readonly MachineAction[]): read
     run: () => act(action),
   }))
 
-/** The actions available for a machine in its current state. */
-export function actionsOfHost(t: Text, host: HostView): readonly Action[] {
-  const { name, role } = host
-  return [
-    ...machineActions(t, hostActions(host)),
-    ...(role === "worker" && host.hasImage ? machineActions(t, [{ type: "host/reimage", host: name }]) : []),
-    ...(role === "worker" && can("changeMachines")
-      ? [
-          {
-            id: "remove-machine",
-            icon: Trash2,
-            name: t("topology>removeNode"),
-            hint: t("topology>removeNodeHint"),
-            run: () => confirmRemoval({ type: "node", name }),
-          },
-        ]
-      : []),
-    ...(host.console
-      ? [
-          {
-            id: "open-shell",
-            icon: SquareTerminal,
-            name: t("terminal>openHere"),
-            hint: t("terminal>openHereHint"),
-            run: () => openNodeShell(name),
-          },
-        ]
-      : []),
-  ]
+/** The faults and repairs that a machine's state allows, and its shell. */
+export function commonActionsOfHost(t: Text, host: HostView): readonly Action[] {
+  const shell = {
+    id: "open-shell",
+    icon: SquareTerminal,
+    name: t("terminal>openHere"),
+    hint: t("terminal>openHereHint"),
+    run: () => openNodeShell(host.name),
+  }
+  return [...machineActions(t, hostActions(host)), ...(host.console ? [shell] : [])]
 }
+
+/** Reimaging and removing a worker. */
+export function replacementActions(t: Text, { name, role, hasImage }: HostView): readonly Action[] {
+  if (role !== "worker" || !can("changeMachines")) return []
+  const removal = {
+    id: "remove-machine",
+    icon: Trash2,
+    name: t("topology>removeNode"),
+    hint: t("topology>removeNodeHint"),
+    run: () => confirmRemoval({ type: "node", name }),
+  }
+  return [...(hasImage ? machineActions(t, [{ type: "host/reimage", host: name }]) : []), removal]
+}
+
+export const actionsOfHost = (t: Text, host: HostView): readonly Action[] => [
+  ...commonActionsOfHost(t, host),
+  ...replacementActions(t, host),
+]
 
 export const actionsOfProcess = (t: Text, host: HostView, process: ProcessView): readonly Action[] =>
   machineActions(t, processActions(host, process))

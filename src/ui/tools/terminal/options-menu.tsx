@@ -1,15 +1,17 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { History, Keyboard, Link2, Search } from "lucide-react"
+import { History, Keyboard, Link2, Search, ToggleLeft } from "lucide-react"
 import type { ReactNode } from "react"
 import { openCommands, openTerminal } from "../../cluster/engine/terminal-tabs.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { setSelection, useSettings, setPreference } from "../../view-state/settings.ts"
+import { setSelection, settings, useSettings, setPreference } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { Key } from "../../widgets/icon-button.tsx"
 import type { MenuProps } from "../../widgets/menu-button.tsx"
 import { itemStyle, MenuItems } from "../../widgets/menu-items.tsx"
 import { Choice, Menu, MenuSeparator, Submenu } from "../../widgets/menu.tsx"
 import type { XtermScreen } from "./xterm-screen.ts"
+import type { Text } from "../../../messages/format.ts"
+import type { Action } from "../../widgets/action.ts"
 
 const keyNames = [
   "complete",
@@ -39,6 +41,25 @@ function choose(key: (typeof preferences)[number]["key"], isOn: boolean): void {
   if (key === "screenReader") openTerminal()
 }
 
+const offeredPreferences = preferences.filter(({ key }) => !isLive || key === "screenReader")
+
+const commandsAction = (t: Text): Action => ({
+  id: "ui-commands",
+  icon: History,
+  name: t("terminal>page"),
+  run: openCommands,
+})
+
+/** The entries of this menu that need no open terminal, for the palette. */
+export const terminalActions = (t: Text): readonly Action[] => [
+  commandsAction(t),
+  ...offeredPreferences.map(({ key, text, testId }) => {
+    const isOn = settings.getState()[key]
+    const name = t(isOn ? "palette>turnOff" : "palette>turnOn", { what: t(text) })
+    return { id: testId, icon: ToggleLeft, name, run: () => setPreference(key, !isOn) }
+  }),
+]
+
 interface Props extends MenuProps {
   readonly screen: XtermScreen | undefined
   readonly onFind: (() => void) | undefined
@@ -53,9 +74,7 @@ export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
     : []
   return (
     <Menu {...props} className="w-80 max-w-[calc(100vw-16px)]">
-      <MenuItems
-        actions={[...find, { id: "ui-commands", icon: History, name: t("terminal>page"), run: openCommands }]}
-      />
+      <MenuItems actions={[...find, commandsAction(t)]} />
       {screen && (
         <Submenu id="terminal-objects" icon={Link2} name={t("terminal>objects")}>
           <Objects screen={screen} />
@@ -71,16 +90,14 @@ export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
         <p className="px-2 pt-1.5 pb-1 text-tiny text-muted">{t("terminal>ctrlW")}</p>
       </Submenu>
       <MenuSeparator />
-      {preferences
-        .filter(({ key }) => !isLive || key === "screenReader")
-        .map(({ key, text, testId }) => (
-          <Choice key={key} on={state[key]} change={(on) => choose(key, on)}>
-            <span className="flex-1" data-testid={testId}>
-              {t(text)}
-              <span className="block text-tiny text-muted">{t(`${text}Hint`)}</span>
-            </span>
-          </Choice>
-        ))}
+      {offeredPreferences.map(({ key, text, testId }) => (
+        <Choice key={key} on={state[key]} change={(on) => choose(key, on)}>
+          <span className="flex-1" data-testid={testId}>
+            {t(text)}
+            <span className="block text-tiny text-muted">{t(`${text}Hint`)}</span>
+          </span>
+        </Choice>
+      ))}
     </Menu>
   )
 }
