@@ -158,9 +158,14 @@ export function measure(page: typeof selectors): Measurements {
     stageShare: (stage.width * stage.height) / (innerWidth * innerHeight),
     diagramTexts: all(`${page.diagram} *`).flatMap(textsOf),
     terminalRows: all(page.terminalRow).filter((row) => obstacleTo(row) === "").length,
-    editorLines: all(`${page.editor} :is(${page.editorText})`).map((text) => Math.floor(visibleBox(text).height / linePixels))[0],
+    editorLines: all(`${page.editor} :is(${page.editorText})`).map((text) =>
+      Math.floor(visibleBox(text).height / linePixels),
+    )[0],
     // A long line may go on to the right.
-    editorParts: all(`${page.editor} :is(${page.editorPart})`).map((part) => ({ name: nameOf(part), obstacle: isOnScreen(part) ? "" : "is out of view" })),
+    editorParts: all(`${page.editor} :is(${page.editorPart})`).map((part) => ({
+      name: nameOf(part),
+      obstacle: isOnScreen(part) ? "" : "is out of view",
+    })),
     messages: all(page.message).map(sight),
     taskStatement: all(page.taskStatement).slice(0, 1).map(sight),
     taskControls: all(page.taskControl).map(sight),

@@ -102,11 +102,16 @@ export const withoutPane = (panes: Panes, pane: PaneName): Panes => ({
   maximized: panes.maximized === pane ? undefined : panes.maximized,
 })
 
+/** A lesson offers the terminal once it has been used, and while the learner writes. */
+export const offersTerminal = (panes: Panes): boolean =>
+  isGuided(panes) && (panes.closedTabs.includes("terminal") || shownTab(panes, "editor") !== undefined)
+
 /** The tabs that a tab bar lists: those that are open, and those that the arrangement offers. */
 export function listedTabs(panes: Panes & { readonly clusterContents?: readonly ContentKind[] }): readonly Tab[] {
   const { openTabs, arrangement, clusterContents = [] } = panes
   const isOffered = (tab: Tab): boolean =>
     initialTabs[arrangement].includes(tab) ||
+    (tab === "terminal" && offersTerminal(panes)) ||
     (arrangement === "sandbox" && paneOf(tab) === "dock" && hasContentFor(clusterContents, tab))
   return allTabs.filter((tab) => tab !== "lesson" && (openTabs.includes(tab) || isOffered(tab)))
 }

@@ -6,7 +6,7 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { isGuided, isTabShown, type Tab } from "../../view-state/panes.ts"
+import { isGuided, isTabShown, offersTerminal, type Tab } from "../../view-state/panes.ts"
 import { showTab, toggleTab, useSettings, type Settings } from "../../view-state/settings.ts"
 import { useCompact, useIsPhone } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
@@ -39,7 +39,7 @@ function offeredTools(panes: Settings): readonly Tab[] {
     return mainTools.filter((tab) => panes.closedTabs.includes(tab) || hasContentFor(panes.clusterContents, tab))
   if (!isGuided(panes)) return mainTools
   if (panes.arrangement === "project") return ["editor", "terminal", "browser"]
-  return panes.closedTabs.filter((tab) => tab === "terminal")
+  return offersTerminal(panes) ? ["terminal"] : []
 }
 
 /** Where the user is, and the few controls that apply everywhere. A lesson leaves the tools to the menu. */

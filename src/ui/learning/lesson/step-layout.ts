@@ -89,7 +89,8 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
   const isTyped = isTask && !asksToWrite
   // If commands are all the help that there is, they are only another way to make the edit.
   const relevantHints = codeIn(hints).every(isCommand) ? hints.filter(({ type }) => type !== "code") : hints
-  const alsoTypes = isTask && (mentionsKubectl([...blocksOf(steps), ...relevantHints]) || codeIn(relevantHints).some(isCommand))
+  const alsoTypes =
+    isTask && (mentionsKubectl([...blocksOf(steps), ...relevantHints]) || codeIn(relevantHints).some(isCommand))
   // A question or a run is often about the output of the command before it.
   const before = stepsAt(lesson, previous ? [...previous.text, ...previous.tasks, ...previous.results] : [])
   const readsOutput = steps.some(({ type }) => type === "predict" || type === "run") && givesCommand(before)

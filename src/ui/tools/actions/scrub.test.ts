@@ -45,7 +45,7 @@ beforeEach(() => {
   connect(engine)
   respond({ type: "booted", id: 0, seed: 1, epochMicros: 0, engine: "", kinds: [] })
   respond({ ...emptyFrame, lines: [line(1, 10), line(2, 50), line(3, 90)] })
-  scrub.setState({ target: undefined, dragging: false, fixedSpan: undefined })
+  scrub.setState({ target: undefined, dragging: false, fixedScale: undefined })
   requests = []
 })
 
@@ -59,7 +59,7 @@ test("scrubbing seeks once per animation frame, to the latest time only", () => 
 })
 
 test("the playhead stays at its target while it is dragged, and clears the target once that time is shown", () => {
-  startDrag(seconds(120))
+  startDrag({ from: seconds(0), until: seconds(120), span: seconds(120), left: 0, right: 1 })
   scrubTo(seconds(40))
   runAnimationFrame()
   for (let i = 0; i < 3; i++) respond({ ...emptyFrame, playing: false, now: seconds(40) })

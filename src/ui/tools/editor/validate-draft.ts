@@ -39,7 +39,11 @@ export async function validate(store: DraftStore): Promise<void> {
     createFieldLocator(text),
   )
   const corrected = withCorrections(marks, checked, text)
-  if (role === "data") setValidation(store, corrected.map((mark) => ({ ...mark, fix: undefined })))
+  if (role === "data")
+    setValidation(
+      store,
+      corrected.map((mark) => ({ ...mark, fix: undefined })),
+    )
   else setValidation(store, corrected, checked)
 }
 

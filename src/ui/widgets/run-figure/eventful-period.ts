@@ -1,4 +1,4 @@
-import type { Interval } from "../../../world/history/contract.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
 import { extentOf, type Run } from "./run-finding.ts"
 
 const marginSecondsMin = 10

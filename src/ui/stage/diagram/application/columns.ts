@@ -28,7 +28,7 @@ const foldingOrder: readonly ColumnRole[] = [
 ]
 
 /** The roles of each column. It depends only on the pane's width, so the level of detail does not rearrange them. */
-export function foldRoles(roles: readonly ColumnRole[], width: number): readonly (readonly ColumnRole[])[] {
+function foldRoles(roles: readonly ColumnRole[], width: number): readonly (readonly ColumnRole[])[] {
   const columns = roles.map((role) => [role])
   for (const role of foldingOrder) {
     if (widthFor(columns.length) <= width) break
