@@ -6,7 +6,6 @@ import { withCourse } from "../../src/tooling/site/course.ts"
 import { readSite } from "../../src/tooling/site/files.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
 import { closeServers, openPackage, serve } from "../support/hosting.ts"
-import { chooseFromLectureMenu } from "../support/lecture.ts"
 import { openWithStorage } from "./open-with-storage.ts"
 import { browserStorage, fixture, fixturePath } from "./release-0472ffac.ts"
 
@@ -62,7 +61,8 @@ test("browser storage: the lecture, the assignments, the draft and the KCNA atte
   await openWithStorage(page, browserStorage, site)
   await page.goto(`${site}?sandbox`)
   await expect(page.getByTestId("elapsed")).toContainText("+03:24")
-  await chooseFromLectureMenu(page, "start-lecture")
+  await page.getByRole("button", { name: /^Lecture/ }).click()
+  await page.getByTestId("start-lecture").click()
   await expect(page.getByTestId("lecture-title")).toHaveText("One <b>replica</b>")
   await expect(page.getByTestId("lecture-terminal")).toContainText("Grüße 2, visit 1")
 
