@@ -60,7 +60,7 @@ test("browser storage: the lecture, the assignments, the draft and the KCNA atte
   const site = await serveCourse()
   await openWithStorage(page, browserStorage, site)
   await page.goto(`${site}?sandbox`)
-  await expect(page.getByTestId("elapsed")).toContainText("+03:24")
+  await expect(page.getByTestId("elapsed")).toContainText("12:03:24")
   await page.getByRole("button", { name: /^Lecture/ }).click()
   await page.getByTestId("start-lecture").click()
   await expect(page.getByTestId("lecture-title")).toHaveText("One <b>replica</b>")
