@@ -44,3 +44,14 @@ test.each<[string, Partial<CommitChange>, Partial<ObjectChange>, boolean]>([
   ]
   expect(foldIntoCommits(changes)).toEqual(isFolded ? [{ ...changes[0], appliedTo: ["Deployment shop/web"] }] : changes)
 })
+
+test.each([
+  ["web.yaml", true],
+  ["staging/web.yaml", false],
+  ["web-admin.yaml", false],
+])("a later commit of the same line to %s is named as the source: %s", (path, isNamed) => {
+  const later = { ...commit, id: "89abcde", excerpts: adding(path, "  replicas: 3") }
+  expect(foldIntoCommits([commit, later, object])).toEqual(
+    isNamed ? [commit, { ...later, appliedTo: ["Deployment shop/web"] }] : [commit, later, object],
+  )
+})

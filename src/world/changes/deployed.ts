@@ -9,7 +9,7 @@ export function foldIntoCommits(changes: readonly Change[]): readonly Change[] {
   const commits = changes.filter((change) => change.type === "commit")
   const objects = changes.filter((change) => change.type === "object")
   const sources = new Map<Change, CommitChange | undefined>(
-    objects.map((object) => [object, commits.findLast((commit) => explains(commit, object))]),
+    objects.map((object) => [object, sourceOf(object, commits)]),
   )
   return changes
     .filter((change) => sources.get(change) === undefined)
@@ -21,18 +21,34 @@ export function foldIntoCommits(changes: readonly Change[]): readonly Change[] {
     })
 }
 
+/** The latest commit that explains a change. If commits to other files do too, as for two environments, it is unknown. */
+function sourceOf(object: ObjectChange, commits: readonly CommitChange[]): CommitChange | undefined {
+  const pathsIn = (commit: CommitChange): readonly string[] =>
+    filesNaming(object, commit).map(({ heading }) => `${commit.repository}/${heading}`)
+  const candidates = commits.filter((commit) => explains(commit, object))
+  const latest = candidates.at(-1)
+  const paths = latest ? pathsIn(latest) : []
+  return candidates.every((commit) => pathsIn(commit).some((path) => paths.includes(path))) ? latest : undefined
+}
+
+const shortName = ({ name }: ObjectChange): string => name.split("/").at(-1) ?? ""
+
+function filesNaming(object: ObjectChange, { excerpts: files = [] }: CommitChange): readonly Excerpt[] {
+  const name = shortName(object)
+  return files.filter(({ heading, lines }) => heading.includes(name) || lines.some(({ text }) => text.includes(name)))
+}
+
 const plain = ({ sign, text }: DiffLine): string => sign + text.replace(/^[\s-]+|["']/g, "")
 
-function explains({ excerpts: files = [] }: CommitChange, object: ObjectChange): boolean {
+function explains(commit: CommitChange, object: ObjectChange): boolean {
   const { kind, verb, writer, excerpts } = object
   // A deleted object has no writer.
   if (verb !== "deleted" && !writer?.manager.startsWith("argocd")) return false
-  const name = object.name.split("/").at(-1) ?? ""
-  const committed = files
-    .filter(({ heading, lines }) => heading.includes(name) || lines.some(({ text }) => text.includes(name)))
-    .flatMap(({ lines }) => lines.filter(({ sign }) => sign === "+" || sign === "-").map(plain))
+  const committed = filesNaming(object, commit).flatMap(({ lines }) =>
+    lines.filter(({ sign }) => sign === "+" || sign === "-").map(plain),
+  )
   if (verb !== "changed")
-    return [`kind: ${kind}`, `name: ${name}`].every((text) =>
+    return [`kind: ${kind}`, `name: ${shortName(object)}`].every((text) =>
       committed.includes((verb === "created" ? "+" : "-") + text),
     )
   // The API server adds defaults, so one line of each field is enough. A single value is shown without its key.
