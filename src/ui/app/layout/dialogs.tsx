@@ -1,5 +1,5 @@
 import { lazyComponent } from "../../widgets/lazy.tsx"
-import { useSettings } from "../../view-state/settings.ts"
+import { closeDialog, useSettings } from "../../view-state/settings.ts"
 import { useEndQuestion } from "../../view-state/end-question.ts"
 import { useFailureImpactDialog } from "../../view-state/failure-impact.ts"
 import { LectureDialog } from "../../instructor/lecture/index.tsx"
@@ -14,6 +14,9 @@ const NewClusterDialog = lazyComponent(async () => (await import("./new-cluster.
 const WhatIfDialog = lazyComponent(
   async () => (await import("../../stage/diagram/history/what-if-dialog.tsx")).WhatIfDialog,
 )
+const TestWindow = lazyComponent(async () => (await import("../../tools/manifest-test/test-window.tsx")).TestWindow, {
+  heavy: true,
+})
 const Share = lazyComponent(async () => (await import("../saved-work/share.tsx")).Share)
 const Remove = lazyComponent(async () => (await import("../../stage/machines/remove.tsx")).Remove)
 const EndQuestionDialog = lazyComponent(
@@ -37,6 +40,7 @@ export function Dialogs() {
       {open === "glossary" && <Glossary />}
       {open === "fresh" && <NewClusterDialog />}
       {open === "what-if" && <WhatIfDialog />}
+      {open === "manifest-test" && <TestWindow close={closeDialog} />}
       {shares && <Share />}
       <LectureDialog />
       {removal && <Remove removal={removal} />}

@@ -1,5 +1,5 @@
 import * as Dialog from "@radix-ui/react-dialog"
-import { BookOpen, Clapperboard, Eye, GraduationCap, Library } from "lucide-react"
+import { BookOpen, Clapperboard, Eye, FlaskConical, GraduationCap, Library } from "lucide-react"
 import { useEffect, useMemo, useRef, useState, type KeyboardEvent } from "react"
 import type { Text } from "../../../messages/format.ts"
 import { allExamples } from "../../tools/editor/example-groups.ts"
@@ -7,7 +7,7 @@ import { useWorld, world } from "../../cluster/engine/world.ts"
 import { can } from "../../cluster/engine/policy.ts"
 import { clusterText } from "../../cluster/saving/label.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { setSelection, settings, showTab, closeDialog } from "../../view-state/settings.ts"
+import { setSelection, settings, showTab, closeDialog, openDialog } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { typedAhead } from "../../platform/typed-ahead.ts"
 import { zonesOf } from "../../tools/actions/machine-removal.ts"
@@ -28,6 +28,10 @@ import { isEmbedded } from "../../platform/is-embedded.ts"
 import { actionsOfDiagram } from "../../stage/diagram/toolbar/actions.ts"
 import { terminalActions } from "../../tools/terminal/options-menu.tsx"
 import { fileCommands } from "../../tools/editor/files/file-menu.tsx"
+import { actionOf } from "../../tools/editor/apply-button.tsx"
+import { draft } from "../../tools/editor/draft.ts"
+import { hasNoObjects } from "../../tools/editor/draft-kind.ts"
+import { useShowsStrip } from "../../stage/diagram/history/use-strip.ts"
 import { backupActions } from "../saved-work/backup-actions.ts"
 import { coursePageAction, faultsAction, sandboxAction } from "./site-actions.ts"
 
@@ -43,14 +47,15 @@ export function Palette() {
   // and entries do not move while the user is choosing.
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
   const targets = useMemo(() => (isThere ? targetsOf(t) : []), [t, isThere])
+  const showsStrip = useShowsStrip()
   const entries = useMemo(
     () => [
       ...actionsOfPage(t),
       ...actionsOfCluster(t, zonesOf(world.getState().hosts.values())).flat(),
-      ...menuEntries(t),
+      ...menuEntries(t, showsStrip),
       ...texts,
     ],
-    [t, texts],
+    [t, texts, showsStrip],
   )
   const found = useMemo(() => find(entries, targets, query), [entries, targets, query])
   const at = Math.min(activeIndex ?? 0, found.length - 1)
@@ -195,7 +200,7 @@ function Row({
 }
 
 /** What the menus of the header, the diagram, the editor and the terminal offer, besides the page's actions. */
-function menuEntries(t: Text): readonly Entry[] {
+function menuEntries(t: Text, showsStrip: boolean): readonly Entry[] {
   const { arrangement } = settings.getState()
   const isLab = lessonOn(currentScreen())?.lab !== undefined
   const files = (isLab ? [] : fileCommands(t)).map((action) => ({
@@ -208,7 +213,21 @@ function menuEntries(t: Text): readonly Entry[] {
   }))
   if (arrangement === "exam") return files
   const site = [arrangement === "sandbox" ? faultsAction(t) : sandboxAction(t), ...backupActions(t)]
-  return [...(isLive || isEmbedded ? [] : site), ...files, ...terminalActions(t), ...actionsOfDiagram(t)]
+  return [
+    ...(isLive || isEmbedded ? [] : site),
+    ...files,
+    ...manifestEntries(t),
+    ...terminalActions(t),
+    ...actionsOfDiagram(t, showsStrip),
+  ]
+}
+
+function manifestEntries(t: Text): readonly Entry[] {
+  const edited = draft.getState()
+  if (isEmbedded || actionOf(edited) !== "apply" || hasNoObjects(edited)) return []
+  return [
+    { id: "test-manifest", icon: FlaskConical, name: t("resilience>title"), run: () => openDialog("manifest-test") },
+  ]
 }
 
 /** Entries for saved clusters, lessons, scenarios and examples. */

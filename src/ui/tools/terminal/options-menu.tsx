@@ -1,7 +1,7 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { History, Keyboard, Link2, Search, ToggleLeft } from "lucide-react"
+import { History, Keyboard, Link2, Plus, Search, ToggleLeft } from "lucide-react"
 import type { ReactNode } from "react"
-import { openCommands, openTerminal } from "../../cluster/engine/terminal-tabs.ts"
+import { openCommands, openShell, openTerminal, terminalTabs } from "../../cluster/engine/terminal-tabs.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { setSelection, settings, useSettings, setPreference } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
@@ -50,8 +50,14 @@ const commandsAction = (t: Text): Action => ({
   run: openCommands,
 })
 
-/** The entries of this menu that need no open terminal, for the palette. */
+function openNewShell(): void {
+  openShell(terminalTabs.getState().home)
+  openTerminal()
+}
+
+/** The actions that need no open terminal, for the palette. */
 export const terminalActions = (t: Text): readonly Action[] => [
+  { id: "more-shells", icon: Plus, name: t("terminal>more"), run: openNewShell },
   commandsAction(t),
   ...offeredPreferences.map(({ key, text, testId }) => {
     const isOn = settings.getState()[key]

@@ -20,10 +20,12 @@ import { isLive } from "../../../platform/is-live.ts"
 import { chooseKnowledge } from "../../../tools/knowledge/level.ts"
 import { moveCamera } from "../../../view-state/diagram-focus.ts"
 import { diagramView, offeredViews, setPresenting, showView, toggleMinimap } from "../../../view-state/diagram-view.ts"
+import { packetCategories } from "../../../view-state/packet-categories.ts"
 import { hideNamespaces, settings, showSheet } from "../../../view-state/settings.ts"
 import type { Action } from "../../../widgets/action.ts"
 import { maximizeAction } from "../../../widgets/pane-bar.tsx"
 import { chooseDisplay, currentDisplay, showWholeCluster } from "../direction.ts"
+import { togglePackets } from "../packets/packets-menu.tsx"
 
 const exportView = async (format: "png" | "svg"): Promise<void> =>
   (await import("../export/export.ts")).exportView(format)
@@ -61,9 +63,9 @@ const toggled = <T>(items: readonly T[], item: T): readonly T[] =>
   items.includes(item) ? items.filter((each) => each !== item) : [...items, item]
 
 /** One action for each thing that the diagram can show or hide. */
-function displayActions(t: Text): readonly Action[] {
+function displayActions(t: Text, showsStrip: boolean): readonly Action[] {
   const { parts, facts } = currentDisplay()
-  const { hiddenNamespaces } = settings.getState()
+  const { hiddenNamespaces, hiddenPackets } = settings.getState()
   const namespaces = world.getState().ofPlural.get("namespaces")?.values() ?? []
   const toggle = (id: string, what: string, isShown: boolean, run: () => void): Action => ({
     id,
@@ -71,7 +73,11 @@ function displayActions(t: Text): readonly Action[] {
     name: t(isShown ? "palette>hideInDiagram" : "palette>showInDiagram", { what }),
     run,
   })
+  const strip = toggle("history-strip", t("history>strip"), showsStrip, () =>
+    chooseDisplay({ history: showsStrip ? "hidden" : "shown" }),
+  )
   return [
+    ...(diagramView.getState().view === "history" ? [] : [strip]),
     ...(parts.length < diagramParts.length
       ? [toggle("whole", t("views>tools>whole"), false, () => showWholeCluster(true))]
       : []),
@@ -85,6 +91,11 @@ function displayActions(t: Text): readonly Action[] {
         chooseDisplay({ show: toggled(parts, part) }),
       ),
     ),
+    ...packetCategories.map((category) =>
+      toggle(`packets-${category}`, t(`packets>${category}`), !hiddenPackets.includes(category), () =>
+        togglePackets(category),
+      ),
+    ),
     ...cardFacts.map((fact) =>
       toggle(`fact-${fact}`, t(`views>display>fact>${fact}`), facts.includes(fact), () =>
         chooseDisplay({ facts: toggled(facts, fact) }),
@@ -94,7 +105,7 @@ function displayActions(t: Text): readonly Action[] {
 }
 
 /** Named so that they make sense outside the diagram's menu. */
-export function actionsOfDiagram(t: Text): readonly Action[] {
+export function actionsOfDiagram(t: Text, showsStrip: boolean): readonly Action[] {
   const under = (heading: string, action: Action): Action => ({ ...action, name: `${heading}: ${action.name}` })
   const choice = (id: string, heading: string, name: string, run: () => void): Action =>
     under(heading, { id, icon: Eye, name, run })
@@ -116,6 +127,6 @@ export function actionsOfDiagram(t: Text): readonly Action[] {
         chooseDisplay({ wording }),
       ),
     ),
-    ...displayActions(t),
+    ...displayActions(t, showsStrip),
   ]
 }
