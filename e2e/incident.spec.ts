@@ -116,6 +116,7 @@ test("an incident of edition 1 hides its cause, passes when repaired, and is deb
   await expect(pane).toContainText("Alert: nearly all requests")
 
   await page.getByTestId("lessons").click()
+  await page.getByTestId("open-practice").click()
   await page.getByText("Your record: 1 of 1 resolved").click()
   await expect(page.getByRole("row", { name: /Services and routing 1 of 1/ })).toBeVisible()
 })

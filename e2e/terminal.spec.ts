@@ -300,7 +300,7 @@ test("keys typed while the terminal or the palette loads are delivered to it @lo
   await page.keyboard.type("echo typed ahead\n")
   releaseTerminal()
   await new Terminal(page, cluster).waitForOutput(/^typed ahead$/m)
-  await page.getByTestId("tab-events").click()
+  await page.getByTestId("main-menu").focus()
   await pressShortcut(page, "Control+k")
   await page.keyboard.type("new cluster")
   releasePalette()

@@ -75,7 +75,7 @@ test("browser storage: the built-in course has only its own cluster and query @l
   const site = `${await serveOrigin()}orrery/`
   await openWithStorage(page, browserStorage, site)
   await page.goto(`${site}?sandbox`)
-  await expect(page.getByTestId("elapsed")).toContainText("+06:40", afterReplay)
+  await expect(page.getByTestId("elapsed")).toContainText("12:06:40", afterReplay)
   await expect(page.locator("html")).toHaveAttribute("lang", "en")
   await expectAlert(page)
   await page.getByTestId("metrics-query").click()
@@ -87,7 +87,7 @@ test("browser storage: the built-in course has only its own cluster and query @l
 
 test("the link shows its alert's summary as text @long", async ({ page }) => {
   await page.goto(`/${fixture("link-gitops.txt").trim()}`)
-  await expect(page.getByTestId("elapsed")).toContainText("+05:50", afterReplay)
+  await expect(page.getByTestId("elapsed")).toContainText("12:05:50", afterReplay)
   await expectAlert(page)
 })
 
