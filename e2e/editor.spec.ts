@@ -12,7 +12,7 @@ test("a text area works before Monaco has loaded, and Monaco keeps its text and 
   const field = page.getByTestId("editor-field")
   await expect(field).toHaveValue(/kind: Deployment/)
   await field.clear()
-  await typeText(field, "kind: Pod\nmetadata:\n  name: web")
+  await typeText(field, "kind: Pod\nmetadata:\nname: web")
   await expect(field).toHaveValue("kind: Pod\nmetadata:\n  name: web")
   await press(field, process.platform === "darwin" ? "Meta+ArrowLeft" : "Home")
   releaseMonaco()

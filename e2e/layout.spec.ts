@@ -99,20 +99,16 @@ test("actions are captioned with reduced motion, and announced to screen readers
 test.describe("on a phone, a step has room to be read", () => {
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
 
-  test("until the terminal is tapped, and its task then stays in view", async ({ page }) => {
+  test("above ten rows of the terminal", async ({ page }) => {
     await page.goto("/?lesson=from-scratch")
     const task = page.locator("[data-task] li > button").first()
     const rows = page.locator(".xterm-rows > div")
-    await expect(task).toBeInViewport({ ratio: 1 })
-    await expect(rows.first()).toBeVisible()
-    await expect.poll(() => rows.count()).toBeLessThan(10)
-    await page.getByTestId("plain-line").tap()
     await expect.poll(() => rows.count()).toBeGreaterThanOrEqual(10)
     await expect(task).toBeInViewport({ ratio: 1 })
     await savePicture(page, "phone-terminal-in-use")
   })
 
-  test("until a tool is opened from outside its pane", async ({ page }) => {
+  test("until the editor needs that room", async ({ page }) => {
     await page.goto("/?lesson=from-scratch")
     const height = async () => (await page.locator("[data-region=task]").boundingBox())?.height
     await expect.poll(height).toBeGreaterThan(844 / 2)

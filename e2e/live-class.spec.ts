@@ -104,6 +104,7 @@ test("the instructor sees who is stuck, rewinds a student's cluster to the mista
     if (name === "Bo") await expectAccessible(page)
     await joinAs(page, name)
     await take(page, "Naming a Pod", answer, `kubectl run ${pod} --image=nginx`)
+    if (pod !== "web") await page.getByRole("button", { name: "Details" }).click()
     await expect(page.getByText(pod === "web" ? "Task completed" : "The Pod is called wbe.")).toBeVisible()
     await pause(page)
     students.push(page)

@@ -61,7 +61,7 @@ test("the class continues with its links, and its student with their work", asyn
 
     await page.getByTestId("assignment-probe").click()
     await expect(page.getByTestId("lesson-text")).toContainText("Run three replicas")
-    await expect(page.getByTestId("current-step")).toContainText("# half done: größer")
+    await expect(page.getByTestId("task-editor")).toContainText("# half done: größer")
     await page.goto(`${site}?sandbox`)
     await clickControl(page, "clusters")
     await expect(page.getByTestId("kept")).toHaveCount(6)

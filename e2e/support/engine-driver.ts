@@ -43,7 +43,9 @@ export async function skipSlowMotion(page: Page): Promise<void> {
   await page.context().addInitScript(() => {
     globalThis.Worker = class extends Worker {
       override postMessage(message: WorkerRequest, transfer?: unknown): void {
-        super.postMessage("follow" in message ? { ...message, follow: false } : message, transfer as Transferable[])
+        // Monaco sends its workers strings.
+        const follows = typeof message === "object" && "follow" in message
+        super.postMessage(follows ? { ...message, follow: false } : message, transfer as Transferable[])
       }
     }
   })

@@ -44,6 +44,8 @@ const editUnit = "ssh node-1 'echo >> /usr/lib/systemd/system/kubelet.service; s
 const manifest = "kubectl create namespace a --dry-run=client -o yaml > a.yaml"
 const nodeReader = "kubectl create clusterrole r --verb=get --resource=nodes"
 const badRelease = "kubectl rollout status deployment web; kubectl set image deployment web '*=ngnix'; sleep 5"
+const podOn = (label: string) =>
+  `kubectl run p --image=nginx --overrides='{"spec":{"nodeSelector":{"${label}":"linux"}}}'`
 const install = "helm install shop demo/nginx --set replicaCount=2"
 
 /** What the review says, the mistake, and the same change done right. */
@@ -58,6 +60,7 @@ const cases: readonly (readonly [string, readonly string[], readonly string[]])[
     [badRelease, "kubectl rollout restart deployment web; sleep 5", "kubectl rollout undo deployment web; sleep 9"],
     [badRelease, "kubectl rollout undo deployment web"],
   ],
+  ["requires the node label os", [podOn("os")], [podOn("kubernetes.io/os")]],
   ["not applied a.yaml", [manifest], [manifest, "kubectl apply -f a.yaml", "kubectl get ns a -o yaml > backup.yaml"]],
   ["has not been restarted", [editKubelet], [editKubelet, "ssh node-1 systemctl restart kubelet"]],
   ["daemon-reload", [editUnit], [editUnit, "ssh node-1 'systemctl daemon-reload; systemctl restart kubelet'"]],

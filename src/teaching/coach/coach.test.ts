@@ -498,3 +498,8 @@ test("says that another object was changed, if the text names the task's", () =>
   expect(adviceWith("Replace the API's Pods.")).toBe("You restarted Deployment `web`, but the task is about `api`.")
   expect(adviceWith("Find what is stuck.")).toBeUndefined()
 })
+
+test("says that a redirection after kubectl exec is the laptop's", () => {
+  expect(coach("kubectl exec deploy/web -- echo a > /data/orders")?.text).toContain("outside the container")
+  expect(coach("kubectl exec deploy/web -- echo a > /tmp/orders")).toBeUndefined()
+})

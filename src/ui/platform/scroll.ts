@@ -49,7 +49,8 @@ export function holdInView(element: HTMLElement | null): () => void {
 }
 
 /** A ref for a message that takes its room from a lesson's text. It leaves a reader alone who is using that text. */
-export function showTaskAbove(message: HTMLElement | null): void {
+export function showTaskAbove(message: HTMLElement | null): (() => void) | undefined {
   const task = message?.closest("[data-lesson]")?.querySelector<HTMLElement>("[data-task] .task-statement")
-  if (task && !task.closest("[data-task]")?.contains(document.activeElement)) scrollIntoView(task)
+  const isInUse = task?.closest("[data-task]")?.contains(document.activeElement)
+  return task && !isInUse ? holdInView(task) : undefined
 }

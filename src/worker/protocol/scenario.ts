@@ -71,6 +71,8 @@ export interface GoalDiagnosis {
   readonly causes: readonly Reason[]
   /** Set if the author's advice is about a symptom, so that `causes` say more. */
   readonly isAdviceGeneral?: true
+  /** Set if `text` names a value that is wrong, and the one that is expected. */
+  readonly comparesValues?: true
   /** For a task's check, `text` with the expected values that it leaves out. It is shown on request. */
   readonly answer?: string
   /** Where the work differs from the model solution in a way that the check depends on. */

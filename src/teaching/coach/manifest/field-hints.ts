@@ -1,8 +1,8 @@
 import type { Registry } from "../../../core/api/registry.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
-import { textAt } from "../../../core/base/json-path.ts"
+import { listAt, textAt } from "../../../core/base/json-path.ts"
 import { nearest } from "../../../core/base/spelling.ts"
-import { fieldMeant, homesBelow, shapesIn, type Struct } from "./shape.ts"
+import { fieldMeant, homesBelow, listFor, shapesIn, type Struct } from "./shape.ts"
 
 /** How to correct a field. `path` is the field that the sentence is about, or "" if that is not known. */
 export interface FieldHint {
@@ -57,6 +57,8 @@ function enter({ value, struct }: Level, name: string, index: number): Level | u
   return inner?.is === "struct" && isObject(item) ? { name, value: item, struct: inner } : undefined
 }
 
+const keysOfItems = (list: Json | undefined): readonly string[] => listAt(list).flatMap((item) => Object.keys(item))
+
 const homesMax = 3
 
 /** For a field that `misplaced.ts` cannot move, because it is misspelt, inside braces, or has no single place. */
@@ -74,7 +76,8 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   const key = segments.join(".")
   if (!Object.hasOwn(level.value, key)) return undefined
   if (key.includes("\u00a0")) return "This line has a no-break space (U+00A0). Replace it with a normal space."
-  const meant = fieldMeant(level.struct, key, Object.keys(level.value))
+  const meant =
+    fieldMeant(level.struct, key, Object.keys(level.value)) ?? listFor(level.struct, keysOfItems(level.value[key]))
   if (meant) return `\`${key}\` is not a field here. Did you mean \`${meant}\`?`
   const outer = levels.findLastIndex(({ struct }) => struct.field(key))
   const isCollection = typeof level.value[key] === "object"
@@ -125,6 +128,8 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   if (found && found !== "array" && type.startsWith("[]"))
     return about(`${field} is a list. Start each of its items with a dash and a space.`)
   if (found === "array") return about(`${field} is not a list. Remove the dash from the lines under it.`)
+  if (found === "number" && type === "string" && /name$/i.test(path))
+    return about(`${field} takes a name, not a number.`)
   if ((found === "number" || found === "bool") && type === "string")
     return about(`A value in ${field} must be a string. Put it in quotes.`)
   if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
@@ -145,6 +150,8 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   if (found === "object" && type === "string")
     return about(`${field} holds plain values, but has a \`key: value\` pair nested in it.`)
   if (found === "string" && type === "bool") return about(`${field} must be \`true\` or \`false\`, without quotes.`)
+  if (/Invalid value: "[^"]*=[^"]*": (name|prefix) part/.test(message))
+    return { path: "", text: "A key cannot contain `=`. In YAML, the key and its value are written separately." }
   if (/lowercase RFC 1123|DNS-1035 label/.test(message))
     return { path: "", text: "This name must consist of lowercase letters, digits and dashes." }
   const [, at = "", value = "", choices = ""] =

@@ -40,6 +40,8 @@ test.each([
   ["containerPort", "port", "Did you mean `containerPort`?"],
   ["image: nginx", "resources: {cpu: 1}", "It belongs under `limits` or `requests`."],
   ["image: nginx", "securityContext: {image: nginx}", "`image` belongs beside `securityContext`"],
+  ["image: nginx", "volumes: [{name: a, mountPath: /a}]", "Did you mean `volumeMounts`?"],
+  ["dnsPolicy: Default", "priorityClassName: 1000", "takes a name, not a number"],
   ["replicas", "colour", "`spec` has no field `colour`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],

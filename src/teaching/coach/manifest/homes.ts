@@ -1,6 +1,6 @@
 // Decides from the schema where an entry of a manifest belongs.
 import { columnWithin, lineageOf, shapeWithin, type Entry } from "./outline.ts"
-import { fieldMeant, homesBelow, isScalar, type Shape } from "./shape.ts"
+import { fieldMeant, homesBelow, isScalar, listFor, type Shape } from "./shape.ts"
 
 export interface Home {
   /** The mapping or list that should have the entry. */
@@ -28,6 +28,11 @@ export function homeOf(entry: Entry, previous: Entry, entries: readonly Entry[])
     return isAligned ? undefined : { parent }
   if (isRepeated && parent.parent && previous.value !== "" && startsItem(parent.parent, entry))
     return { parent: parent.parent }
+  // Such as `volumes` for `volumeMounts`: the list is in its place, and has the wrong name.
+  const itemKeys = entry.children.flatMap(({ type, children }) =>
+    type === "item" ? children.map(({ key }) => key) : [],
+  )
+  if (!entry.shape && parent.shape.is === "struct" && listFor(parent.shape, itemKeys) !== undefined) return undefined
   const shiftTo = (each: Entry): number => Math.abs(columnWithin(each, entries) - entry.column)
   const [near] = open
     .filter((each) => takes(each, entry) || startsItem(each, entry))

@@ -81,6 +81,16 @@ export function fieldMeant({ names, required }: Struct, key: string, present: re
   return nearest(key, absent) ?? longer
 }
 
+/** The one list of a mapping whose items have all these keys. It tells what a list with an unknown name was meant to be. */
+export function listFor(struct: Struct, itemKeys: readonly string[]): string | undefined {
+  const [only, other] = struct.names.filter((name) => {
+    const list = struct.field(name)
+    const item = list?.is === "list" ? list.of : undefined
+    return item?.is === "struct" && itemKeys.length > 0 && itemKeys.every((key) => item.field(key))
+  })
+  return other === undefined ? only : undefined
+}
+
 const depthMax = 4
 
 /** The paths to the nearest nested mappings that can have this key. */

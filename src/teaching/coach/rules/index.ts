@@ -13,6 +13,7 @@ import { immutableField } from "./immutable-field.ts"
 import { kindlessCreate } from "./kindless-create.ts"
 import { kubectlUsage } from "./kubectl-usage.ts"
 import { kustomizeFlag } from "./kustomize-flag.ts"
+import { localRedirect } from "./local-redirect.ts"
 import { manifestMistake } from "./manifest-mistake.ts"
 import { missingArgument } from "./missing-argument.ts"
 import { missingBackend } from "./missing-backend.ts"
@@ -87,6 +88,7 @@ export const aboutTheLine: readonly CommandRule[] = [
   yamlAsCommand,
   placeholder,
   unfinishedLine,
+  localRedirect,
   wrongMachine,
   otherNode,
   singularPath,

@@ -66,6 +66,16 @@ export const unknownTopologyKey: ObjectRule = (object, ctx) =>
     .filter((label) => !ctx.list("nodes").some((node) => keysAt(node, "metadata", "labels").includes(label)))
     .map((label) => remark("review/topology-key", object, { label }))
 
+export const unknownNodeLabel: ObjectRule = (object, ctx) => {
+  const template = podTemplateOf(object)
+  const required = valuesNamed(valuesNamed(template, "nodeSelectorTerms"), "matchExpressions")
+    .filter((expression) => ["In", "Exists"].includes(textAt(expression, "operator")))
+    .map((expression) => textAt(expression, "key"))
+  return [...keysAt(template, "spec", "nodeSelector"), ...required]
+    .filter((label) => !ctx.list("nodes").some((node) => keysAt(node, "metadata", "labels").includes(label)))
+    .map((label) => remark("review/node-label", object, { label }))
+}
+
 export const pullSecretForOtherRegistry: ObjectRule = (object, ctx) => {
   const template = podTemplateOf(object)
   const registries = containersOf(template).flatMap(

@@ -18,6 +18,7 @@ import {
   labelOutsideTemplate,
   overriddenSource,
   pullSecretForOtherRegistry,
+  unknownNodeLabel,
   unknownTopologyKey,
   unmountedVolume,
 } from "./pod-templates.ts"
@@ -46,6 +47,7 @@ const rules: readonly ObjectRule[] = [
   shortExternalName,
   hostsWithoutFallthrough,
   pullSecretForOtherRegistry,
+  unknownNodeLabel,
   unknownTopologyKey,
   emptySelection,
   servicePortInPolicy,
@@ -74,6 +76,7 @@ const fields: Readonly<Record<string, readonly string[]>> = {
   "review/outer-label": ["labels"],
   "review/overridden": ["env", "envFrom"],
   "review/topology-key": ["affinity", "topologySpreadConstraints", "node"],
+  "review/node-label": ["affinity", "nodeSelector", "node"],
   "review/pull-secret": ["imagePullSecrets"],
   "review/account-as-user": ["subjects", "can"],
   "review/dns-protocol": ["nslookup", "DNS"],

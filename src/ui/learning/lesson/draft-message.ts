@@ -19,7 +19,9 @@ export function draftMessage(t: Text, state: State, work: DraftWork | undefined)
   const mark = leadingError(marks)
   if (isApplied && !wasRefused && !mark?.fix) return undefined
   const errors = marks.filter(({ severity }) => severity === "error").map(({ message }) => message)
-  const output = (isApplied && applied.finished.stderr) || errors.join("\n")
+  // kubectl may quote the whole object before the reason.
+  const printed = isApplied ? applied.finished.stderr.replace(/"(?:\{\\"|map\[).*[}\]]": /, '"…": ') : ""
+  const output = printed || errors.join("\n")
   // Most errors are only a line that is not finished, so they wait until the learner asks.
   const isAsked = wasRefused || work === "checked"
   if (mark && !mark.isFromServer && (isAsked || mark.fix?.type === "move"))

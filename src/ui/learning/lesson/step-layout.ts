@@ -81,8 +81,7 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
   )
   const edited = inTasks.length > 0 || !isTask ? inTasks : inText
   const asksToWrite = edited.length > 0 || links.includes("view:editor")
-  const [firstHelp] = codeIn(hints)
-  const isSolvedByFile = isTask && !givesCommand(steps) && firstHelp !== undefined && isEditable(firstHelp)
+  const isSolvedByFile = isTask && !givesCommand(steps) && codeIn(hints).some(isEditable)
   const taskEditor = editsInText ? undefined : "task-editor"
   const editor = edited.length > 0 ? taskEditor : asksToWrite || isSolvedByFile ? "editor" : undefined
 

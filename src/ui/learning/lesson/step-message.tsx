@@ -40,14 +40,16 @@ export function StepMessage({ ofGoal, children }: Props): ReactNode {
     // The editor knows whether its last error still holds.
     ...(ofGoal ?? []).filter(({ source }) => source !== "failure" || work === undefined),
   ])
-  const { source, text = "" } = choice?.shown ?? {}
+  const source = choice?.shown.source
   const mark = choice?.shown === ofDraft ? ofDraft?.mark : undefined
   const isOfGoal = choice?.shown !== ofDraft && source !== "coach"
   const lineAtFault = work === "edited" ? undefined : mark?.line
   useEffect(() => {
     if (lineAtFault !== undefined) scrollToLine(lineAtFault, store)
   }, [lineAtFault, store])
-  useFailedCheck(ofGoal?.length && source !== "waiting" ? text : "")
+  // An instructor's board groups students by the goal's message, which is the same however they made the mistake.
+  const verdict = chooseMessage(ofGoal ?? [])?.shown
+  useFailedCheck(verdict && verdict.source !== "waiting" ? verdict.text : "")
   if (!choice) return null
   return (
     <TaskMessageSlot.Content needsPlace>

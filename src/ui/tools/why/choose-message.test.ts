@@ -20,6 +20,7 @@ test.each([
   ["diagnosis", "before the finding", choose("", { causes: [unused] })],
   ["advice", "on one mistake, before the diagnosis", choose("Do.", { causes: [unused] })],
   ["diagnosis", "before advice on a symptom", choose("Do.", { causes: [unused], isAdviceGeneral: true })],
+  ["wrong-value", "before advice on a symptom", choose("Do.", { comparesValues: true, isAdviceGeneral: true })],
   ["review", "before the advice", choose("Do.", { causes: [unapplied] })],
   ["waiting", "while a change takes effect", choose("Do.", { stage: "settling" })],
   ["coach", "without waiting", choose("Do.", { stage: "checking" }, { source: "coach", text: "Typo." })],

@@ -21,11 +21,15 @@ const sources = [
   "review",
   "advice",
   "diagnosis",
+  "wrong-value",
   // Only its symptom.
   "general-advice",
   "finding",
   "fallback",
 ] as const
+
+/** A longer finding lists several things, or quotes a file or a page. */
+const briefLength = 200
 
 export interface Message {
   readonly source: (typeof sources)[number]
@@ -54,12 +58,12 @@ export function chooseMessage(candidates: readonly Message[]): Choice | undefine
 /** What the author, the check and "Why?" say about a goal. `why` is the author's advice. */
 export function goalMessages(t: Text, why: string, report: GoalReport | undefined): readonly Message[] {
   if (!report) return [{ source: "advice", text: why }]
-  const { stage, text, causes, differences = [], isAdviceGeneral } = report
+  const { stage, text, causes, differences = [], isAdviceGeneral, comparesValues } = report
   // Until an attempt has settled, the author's advice may describe the time before it.
   if (stage === "checking" || stage === "settling") return [{ source: "waiting", text: text || t(`why>goal>${stage}`) }]
   return [
     { source: isAdviceGeneral ? "general-advice" : "advice", text: report.why ?? why },
-    { source: "finding", text },
+    { source: comparesValues && text.length <= briefLength ? "wrong-value" : "finding", text },
     { source: "difference", text: causesText(differences) },
     ...causes.map((cause) => messageOf(t, cause)),
   ]

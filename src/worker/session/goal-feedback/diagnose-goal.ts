@@ -16,10 +16,15 @@ export function findingIn(kernel: Kernel, goal: string): Finding | undefined {
 
 /** A goal's finding, and what "Why?" adds to it at that level of knowledge. */
 export function diagnoseGoal(kernel: Kernel, goal: string, knowledge: Knowledge = "Everything"): GoalDiagnosis {
-  const { text = "", leads = [] } = findingIn(kernel, goal) ?? {}
-  if (leads.length === 0 || knowledge === "Commands") return { text, causes: [] }
-  const snapshot = knowledge === "API" ? apiSnapshot(kernel) : clusterSnapshot(kernel, viewHosts(kernel))
+  const { text = "", observed, leads = [] } = findingIn(kernel, goal) ?? {}
   const runState = runnerStateIn(kernel)?.runState
-  const isGeneral = runState !== undefined && isAdviceGeneral(runState, readerOfKernel(kernel), goal)
-  return { text, causes: causesBehind(leads, snapshot), ...(isGeneral && { isAdviceGeneral: true }) }
+  const found: GoalDiagnosis = {
+    text,
+    causes: [],
+    ...(runState && isAdviceGeneral(runState, readerOfKernel(kernel), goal) && { isAdviceGeneral: true }),
+    ...(observed !== undefined && leads.length === 0 && { comparesValues: true }),
+  }
+  if (leads.length === 0 || knowledge === "Commands") return found
+  const snapshot = knowledge === "API" ? apiSnapshot(kernel) : clusterSnapshot(kernel, viewHosts(kernel))
+  return { ...found, causes: causesBehind(leads, snapshot) }
 }

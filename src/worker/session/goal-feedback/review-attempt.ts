@@ -10,9 +10,10 @@ import { changedObjects } from "../../../teaching/why/review/work.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion } from "../../protocol/scenario.ts"
-import { failedChange, unusedFiles, uselessRollback } from "./review-commands.ts"
+import { failedChange, lastWritten, unusedFiles, uselessRollback } from "./review-commands.ts"
 import { scopeOf, taskOf, wordsOfCheck } from "./task-checks.ts"
 import { taskStart } from "./task-start.ts"
+import { misspeltPaths, quotesLearner } from "../../../teaching/why/review/own-words.ts"
 
 export interface Attempt {
   readonly kernel: Kernel
@@ -39,12 +40,16 @@ export function withReview<Diagnosis extends GoalDiagnosis>(
   const commands = tasks.length <= 1 ? inputs.filter(({ at }) => at >= since) : []
   const objects = changedObjects(ctx).filter(({ metadata }) => isOfTask(metadata.namespace ?? metadata.name))
   const hosts = kernel.hosts.filter(({ id, spec, removed }) => kernel.owns(id) && !removed && isOfTask(spec.name))
-  const feedback = `${run.goals.find(({ name }) => name === question.goal)?.why} ${diagnosis.text}`
+  const advice = run.goals.find(({ name }) => name === question.goal)?.why ?? ""
+  const feedback = `${advice} ${diagnosis.text}`
+  const written = lastWritten(commands)
   // kubeadm rewrites the kubelet's files, and the restart is a later step of the upgrade.
   const isUpgrading = commands.some(({ body }) => JSON.stringify(body).includes("kubeadm upgrade"))
   const remarks = onePerKind([
     ...failedChange(kernel, commands, question.given ?? []),
     ...uselessRollback(commands, ctx),
+    // A task's comparison with its solution finds these.
+    ...(task ? [] : misspeltPaths(written, feedback)),
     // A check that names a file reads the file itself.
     ...unusedFiles(kernel, commands, ctx).filter(({ about }) => !feedback.includes(textAt(about, "path"))),
     ...hosts
@@ -55,7 +60,12 @@ export function withReview<Diagnosis extends GoalDiagnosis>(
     .filter((remark) => !task || checkFor(remark, task, kernel) === question.goal)
     .filter((remark) => !pointsElsewhere(remark, differences))
     .slice(0, remarksMax)
-  return { ...diagnosis, causes: [...remarks, ...diagnosis.causes].slice(0, causesMax) }
+  const isQuoted = diagnosis.causes.slice(0, 1).some((cause) => quotesLearner(cause, written, advice))
+  return {
+    ...diagnosis,
+    ...(isQuoted && { isAdviceGeneral: true }),
+    causes: [...remarks, ...diagnosis.causes].slice(0, causesMax),
+  }
 }
 
 /** The failed check that reads what a remark is about, or else the first. */

@@ -24,6 +24,12 @@ const lineOf = ({ body }: Input): string => (body.type === "terminal/line" ? bod
 const isRestart = (input: Input): boolean =>
   /^[^\n;&|]*\b(rollout restart|delete pods?)\b[^\n;&|]*$/.test(lineOf(input))
 
+/** The command or manifest of the learner's last change. */
+export function lastWritten(inputs: readonly Input[]): string {
+  const body = inputs.findLast((input) => isChange(input) && !isRestart(input))?.body
+  return body?.type === "terminal/line" ? (body.stdin ?? body.line) : ""
+}
+
 /** `given` are the commands in a lesson's text, which may be meant to fail. */
 export function failedChange(kernel: Kernel, inputs: readonly Input[], given: readonly string[]): readonly Reason[] {
   const last = inputs.findLast((input) => isChange(input) && !isRestart(input))
