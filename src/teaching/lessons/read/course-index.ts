@@ -32,7 +32,7 @@ const track = record(
 const tracks = list(track, { max: 50 })
 const path = record({
   id: described("Its link is `?page=course&topic=ID`", idShape),
-  title: described("Shown on the course home", title),
+  title: described("Shown in the list of paths", title),
   summary: optional(described("One sentence below the title", text({ max: 200 }))),
   default: optional(
     described("Whether the home leads with it, and learners follow it until they choose another", booleanShape),
