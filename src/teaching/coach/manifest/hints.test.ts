@@ -42,6 +42,8 @@ test.each([
   ["image: nginx", "securityContext: {image: nginx}", "`image` belongs beside `securityContext`"],
   ["image: nginx", "volumes: [{name: a, mountPath: /a}]", "Did you mean `volumeMounts`?"],
   ["dnsPolicy: Default", "priorityClassName: 1000", "takes a name, not a number"],
+  ["labels:", "labels: {}", "Line 9 ends in empty brackets"],
+  ["image: nginx", "image: nginx: 1.27", "Line 14 has a space between"],
   ["replicas", "colour", "`spec` has no field `colour`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],

@@ -24,6 +24,10 @@ export function homeOf(entry: Entry, previous: Entry, entries: readonly Entry[])
   // A number among the labels needs quotes, even if the metadata has a field of that name.
   if (parent.parent?.key === "metadata" && entry.shape && entry.value !== "" && isAligned) return undefined
   const isRepeated = parent.children.some(({ key, row }) => key === entry.key && row < entry.row)
+  // No resource has the name of a field, such as `replicas`.
+  const isResource = parent.shape.is === "map" && entry.shape?.is === "quantity"
+  const owner = isResource ? open.find((each) => takes(each, entry)) : undefined
+  if (owner) return { parent: owner }
   if (entry.shape && !isRepeated && (parent.shape.is === "struct" || (!isEmpty(entry) && suits(entry, entry.shape))))
     return isAligned ? undefined : { parent }
   if (isRepeated && parent.parent && previous.value !== "" && startsItem(parent.parent, entry))

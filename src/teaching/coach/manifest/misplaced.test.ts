@@ -58,6 +58,7 @@ test.each([
   [23, "`name` starts an item of the list `env`", lines.toSpliced(22, 2, "        name: A", "        value: a")],
   [16, "`dnsPolicy` belongs beside `containers`", lines.toSpliced(30, 1).toSpliced(15, 0, `  ${lines[30]}`)],
   [6, "`dnsPolicy` belongs under `template.spec`.", lines.toSpliced(30, 1).toSpliced(5, 0, "  dnsPolicy: Default")],
+  [20, "`replicas` belongs beside `template`", lines.toSpliced(31, 1).toSpliced(19, 0, "            replicas: 2")],
   [5, "`replicas` belongs under `spec`.", lines.toSpliced(31, 1).toSpliced(4, 0, "  replicas: 2")],
   [7, "`app` belongs under `matchLabels`.", shifted(-2, 8).toSpliced(6, 1)],
   [17, "`requests` belongs under `resources`.", shifted(-2, 18, 21).toSpliced(16, 1)],

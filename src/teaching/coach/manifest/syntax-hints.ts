@@ -54,6 +54,8 @@ function repairsOf(line: string): readonly Repair[] {
       line.replaceAll(/(?<=[[,:] +|[[,])(:[^\s,[\]{}"']+|[^\s,[\]{}"']+\?[^\s,[\]{}"']*)(?= *[,\]}])/g, '"$1"'),
       "has a value inside brackets that contains ? or starts with a colon. Put it in quotes.",
     ],
+    [line.replace(/: (\{\}|\[\]) *$/, ":"), "ends in empty brackets, so nothing can follow under it. Remove them."],
+    [line.replace(/^([ -]*image: \S+:) +/, "$1"), "has a space between the image's name and its tag. Remove it."],
     [line + quote, "has a quote that is not closed."],
     ...shifts
       .filter((shift) => indent + shift >= 0)

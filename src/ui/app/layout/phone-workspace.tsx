@@ -21,7 +21,7 @@ function taskHeight(shown: Tab | "diagram", showsExperiment: boolean): string {
   if (shown === "diagram") return "max-h-[54%] has-data-[testid=guess]:max-h-[76%]"
   // Twenty lines of YAML, or ten rows of the terminal.
   if (paneOf(shown) === "editor") return "h-[max(40%,100%-465px)] wide-low:h-auto"
-  return "max-h-[50%] has-data-lesson:max-h-[max(50%,100%-340px)]"
+  return "max-h-[50%] has-data-lesson:max-h-[max(50%,100%-338px)]"
 }
 
 /**

@@ -30,6 +30,7 @@ test.each([
   ["a manifest", [task([manifest], [command])], "task-editor", false],
   ["a manifest and a command", [task([manifest, command])], "task-editor", true],
   ["an object that must be investigated", [{ ...task([], [command, manifest]), edit: {} }], "task-editor", true],
+  ["a repair after a command", [task([command]), { ...task(), edit: {} }], "task-editor", true],
   ["a task whose solution is a manifest", [task([], [manifest])], "editor", true],
 ])("the layout of %s", (_, steps, surface, hasTerminal) => {
   expect(layoutOf(steps)).toMatchObject({ surface, hasTerminal })

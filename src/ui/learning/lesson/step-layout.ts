@@ -81,7 +81,7 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
   )
   const edited = inTasks.length > 0 || !isTask ? inTasks : inText
   const asksToWrite = edited.length > 0 || links.includes("view:editor")
-  const isSolvedByFile = isTask && !givesCommand(steps) && codeIn(hints).some(isEditable)
+  const isSolvedByFile = isTask && !givesCommand(stepsAt(lesson, part.tasks)) && codeIn(hints).some(isEditable)
   const taskEditor = editsInText ? undefined : "task-editor"
   const editor = edited.length > 0 ? taskEditor : asksToWrite || isSolvedByFile ? "editor" : undefined
 
@@ -90,9 +90,11 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
   const relevantHints = codeIn(hints).every(isCommand) ? hints.filter(({ type }) => type !== "code") : hints
   const alsoTypes =
     isTask && (mentionsKubectl([...blocksOf(steps), ...relevantHints]) || codeIn(relevantHints).some(isCommand))
-  // A question or a run is often about the output of the command before it.
+  // A question, a run or a repair without an example is often about the output of the command before it.
   const before = stepsAt(lesson, previous ? [...previous.text, ...previous.tasks, ...previous.results] : [])
-  const readsOutput = steps.some(({ type }) => type === "predict" || type === "run") && givesCommand(before)
+  const isRepair = steps.some((step) => "edit" in step) && codeIn(blocksOf(steps)).length === 0
+  const readsOutput =
+    (isRepair || steps.some(({ type }) => type === "predict" || type === "run")) && givesCommand(before)
   return {
     editor,
     hasTerminal: isTyped || alsoTypes || readsOutput || givesCommand(steps) || links.includes("view:terminal"),

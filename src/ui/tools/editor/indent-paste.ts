@@ -1,9 +1,10 @@
 import { world } from "../../cluster/engine/world.ts"
 import type { Draft } from "./draft.ts"
-import { isManifest } from "./draft-kind.ts"
+import { roleOf } from "./draft-kind.ts"
 import { isUnaided } from "./validate-draft.ts"
 
-export const isIndentedByEditor = (state: Draft): boolean => isManifest(state) && !isUnaided(world.getState())
+export const isIndentedByEditor = (state: Draft): boolean =>
+  ["manifest", "data"].includes(roleOf(state)) && !isUnaided(world.getState())
 
 /** The indentation of a field on the line after this one. */
 export const indentAfter = (line: string): string =>

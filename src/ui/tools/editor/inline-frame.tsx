@@ -109,7 +109,11 @@ function Buttons({ store, name, textKey, isEdited, isObject, onApply, children }
   }
   return (
     <>
-      <code translate="no" title={name} className="truncate px-1.5 text-small">
+      <code
+        translate="no"
+        title={name}
+        className={`px-1.5 text-small ${use(EditsOnStage) ? "truncate" : "wrap-anywhere"}`}
+      >
         {name}
       </code>
       {children}
