@@ -1,4 +1,5 @@
 import { reviewLines } from "./review.ts"
+import { slipLines } from "./slip.ts"
 import { solutionLines } from "./solution.ts"
 
 /** Reasons about how requests reach an application, and about Jobs and Nodes. */
@@ -248,7 +249,14 @@ const causes = {
     "Container {{container}} was denied permission. Compare its user with the owner and mode of the files.",
 } as const
 
-export const diagnosisLines = { ...reasons, ...notes, ...causes, ...reviewLines, ...solutionLines } as const
+export const diagnosisLines = {
+  ...reasons,
+  ...notes,
+  ...causes,
+  ...reviewLines,
+  ...solutionLines,
+  ...slipLines,
+} as const
 
 /** What a diagnosis has examined, each as a statement that holds if it found nothing. */
 export const checkedMessages = {

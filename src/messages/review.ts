@@ -3,7 +3,6 @@ export const reviewLines = {
   "review/failed": "Your command printed an error: {{error}}",
   "review/broken-revision":
     "The revision that you rolled {{name}} back to is broken too. Revision {{revision}} worked, and --to-revision={{revision}} selects it.",
-  "review/misspelt-path": "You wrote {{typed}}, but the task needs {{meant}}.",
   "review/node-label": "{{kind}} {{name}} requires the node label {{label}}, but no node has a label of that name.",
   "review/not-applied": "You have not applied {{path}} since you changed it.",
   "review/not-built": "You have not built an image since you changed {{path}}.",

@@ -18,6 +18,8 @@ export {
   type WrittenGoal,
   type WrittenScript,
 } from "../../world/scenarios/script/written.ts"
+import type { LessonTask } from "../../teaching/lessons/task-text.ts"
+import type { Slip } from "../../teaching/why/solution/slip.ts"
 export type { ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 export type { DiagnosisView } from "../../world/scenarios/diagnosis-view.ts"
 export type { AttemptStamp, ScenarioInput } from "../../world/scenarios/inputs.ts"
@@ -58,6 +60,8 @@ export interface GoalQuestion {
   readonly after?: readonly string[]
   /** The commands and manifests in the lesson's text. Entering them unchanged is no attempt either. */
   readonly given?: readonly string[]
+  /** Its code and its hints are the solution with which an attempt is compared. */
+  readonly task?: LessonTask
   /** Asks only for the `trial` of a goal that has passed. */
   readonly wantsTrial?: true
   /** Asks for the `differences` too, which can take seconds. */
@@ -77,6 +81,8 @@ export interface GoalDiagnosis {
   readonly answer?: string
   /** Where the work differs from the model solution in a way that the check depends on. */
   readonly differences?: readonly Reason[]
+  /** The same for a lesson. */
+  readonly slip?: Slip
   /** What the model solution has there. It is shown on request. */
   readonly expected?: readonly Reason[]
 }

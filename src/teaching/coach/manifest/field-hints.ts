@@ -89,7 +89,7 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   return `${level.name === "" ? "This kind" : `\`${level.name}\``} has no field \`${key}\`.`
 }
 
-const quantityField = /\.(sizeLimit|(requests|limits|hard|capacity|overhead)\.[^.]+)$/
+const quantityField = /\.(sizeLimit|(requests|limits|hard|capacity|overhead|default|defaultRequest|min|max)\.[^.]+)$/
 const quantity = /^[+-]?[\d.]+([numkMGTPE]|[KMGTPE]i|[eE][+-]?\d+)?$/
 
 /** Every value in a document, with its path. */
@@ -124,14 +124,19 @@ const generatesSelector = ({ kind, spec }: JsonObject): boolean =>
 function valueHint(document: JsonObject, message: string): FieldHint | undefined {
   const [, found, path = "", type = ""] = /unmarshal (\w+).* field \w+\.(\S+) of type (\S+)/.exec(message) ?? []
   const field = `\`${path.split(".").at(-1)}\``
-  const about = (text: string): FieldHint => ({ path: mistypedIn(document, path, found ?? ""), text })
+  const mistyped = mistypedIn(document, path, found ?? "")
+  const about = (text: string): FieldHint => ({ path: mistyped, text })
+  const quoted = (at: string | undefined): string => {
+    const value = valuesIn(document).find(([each]) => each === at)?.[1]
+    return value === undefined || typeof value === "object" ? "This value" : `\`${value}\``
+  }
   if (found && found !== "array" && type.startsWith("[]"))
     return about(`${field} is a list. Start each of its items with a dash and a space.`)
   if (found === "array") return about(`${field} is not a list. Remove the dash from the lines under it.`)
   if (found === "number" && type === "string" && /name$/i.test(path))
     return about(`${field} takes a name, not a number.`)
   if ((found === "number" || found === "bool") && type === "string")
-    return about(`A value in ${field} must be a string. Put it in quotes.`)
+    return about(`${quoted(mistyped)} must be a string here. Put it in quotes.`)
   if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
   if (found === "string" && /^(v\d|map)/.test(type))
     return about(`${field} needs \`key: value\` lines under it, with a space after each colon.`)
@@ -145,7 +150,7 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   if (message.includes("quantities must match"))
     return {
       path: badQuantityIn(document) ?? "",
-      text: "A quantity is a number with an optional suffix, such as `250m`, `128Mi` or `1Gi`.",
+      text: `${quoted(badQuantityIn(document))} is not a quantity. Write a number and a suffix, such as \`250m\`, \`128Mi\` or \`1Gi\`.`,
     }
   if (found === "object" && type === "string")
     return about(`${field} holds plain values, but has a \`key: value\` pair nested in it.`)

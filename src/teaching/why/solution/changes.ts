@@ -13,6 +13,10 @@ export interface Change extends Difference {
 /** Changes that are adopted together, such as a volume's name and the mounts that refer to it. */
 export type Candidate = readonly Change[]
 
+export const isWhole = ({ path, unit }: Change): boolean => path === "" && unit === "field"
+export const isMissing = (change: Change): boolean => change.own === undefined
+export const isExtra = (change: Change): boolean => change.model === undefined
+
 /** The cluster chooses these, or a tool notes them. */
 const generatedPath =
   /clusterIPs$|restartedAt|controller-uid|job-name|claimRef\.(uid|resourceVersion)|\.serviceAccount$|^spec\.(podCIDRs?|providerID)$|annotations\[(pv|volume)\./

@@ -119,6 +119,33 @@ export function argumentChanges(
   })
 }
 
+/** The files to which the learner has sent output, in place of those that the model solution writes. */
+export function redirectChanges(
+  texts: readonly string[],
+  solution: readonly ShellCommand[],
+): readonly ArgumentChange[] {
+  const [own, model] = [targetsIn(texts), targetsIn(solution.map(({ line }) => line))]
+  const [mine, theirs] = [targetsOnlyIn(own, model).at(-1), targetsOnlyIn(model, own)[0]]
+  if (!mine || !theirs) return []
+  const { value, ...place } = mine
+  return [{ head: ">", flag: "", own: value, model: theirs.value, replacement: theirs.value, ...place }]
+}
+
+type Target = Word & Pick<Call, "source">
+
+const targetsIn = (texts: readonly string[]): readonly Target[] =>
+  texts.flatMap((text, source) =>
+    [...text.matchAll(/(?<= >>? ?)(?!\/dev\/)[\w~./-]+/g)].map(({ 0: value, index }) => ({
+      value,
+      source,
+      start: index,
+      end: index + value.length,
+    })),
+  )
+
+const targetsOnlyIn = (targets: readonly Target[], others: readonly Target[]): readonly Target[] =>
+  targets.filter(({ value }) => !others.some((other) => other.value === value))
+
 /** Arguments that the other command lacks: a flag with its value, or one word, which may be the value of `flag`. */
 interface Surplus {
   readonly flag: string
@@ -177,6 +204,8 @@ export interface Step {
   readonly commands: readonly ShellCommand[]
   /** Whether the learner has run it, or the same program and subcommand with other arguments. */
   readonly entered: "same" | "similar" | "never"
+  /** A later command of its pipeline, which the learner has left out. */
+  readonly skipped: string | undefined
 }
 
 /** The lines of a script. A here-document or a quotation stays with its line, and `a && b` is two. */
@@ -196,13 +225,17 @@ export function stepsOf(solution: readonly ShellCommand[], texts: readonly strin
   return solution.flatMap((command) => {
     const lines = statementsIn(command.line)
     return lines.flatMap((line, i): readonly Step[] => {
-      const [call] = callsIn([line])
+      const [call, ...later] = callsIn([line])
       if (!call) return []
       const similar = own.filter(({ head }) => head === call.head)
       const isSame = similar.some((each) => surplusOf(each, call).length + surplusOf(call, each).length === 0)
       const preparation = lines.slice(0, i).filter((each) => /^(cd |export |\w+=)/.test(each))
       const commands = [...preparation, line].map((each) => ({ ...command, line: each }))
-      return [{ head: call.head, commands, entered: isSame ? "same" : similar.length > 0 ? "similar" : "never" }]
+      const entered = isSame ? "same" : similar.length > 0 ? "similar" : "never"
+      const skipped = isSame ? later.find((each) => !own.some(({ head }) => head === each.head)) : undefined
+      return [
+        { head: call.head, commands, entered, skipped: skipped && [skipped.head, ...valuesOf(skipped)].join(" ") },
+      ]
     })
   })
 }

@@ -1,16 +1,16 @@
 // Puts the differences that a check depends on into words. The model solution's values are kept apart.
-import { fromBase64 } from "../../../core/base/base64.ts"
-import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
+import { unreachable } from "../../../core/base/assert.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
 import { text, textAt } from "../../../core/base/json-path.ts"
-import { isNear } from "../../../core/base/spelling.ts"
-import { titleOf } from "../../../world/scenarios/findings/places.ts"
-import { code, flowYaml, listed, valueText } from "../../../world/scenarios/findings/wording.ts"
+import { code, flowYaml, listed } from "../../../world/scenarios/findings/wording.ts"
 import type { Reason } from "../contract.ts"
 import { reason } from "../not/diagnosis.ts"
 import { labelOf } from "./blend.ts"
-import { changesIn, isUntouched, partsOf, substituteFor, type Change } from "./changes.ts"
+import { isExtra, isMissing, isUntouched, isWhole, substituteFor, type Change } from "./changes.ts"
 import { lineOf, type ArgumentChange, type Step } from "./commands.ts"
 import type { FileSubject, Subject } from "./subjects.ts"
+import type { Mistake } from "./mistake.ts"
+import { keyOf, misplacedIn, ownerOf, placeOf, shown } from "./places.ts"
 
 /** Where the learner's work differs from the model solution in a way that a failed check depends on. */
 export interface Comparison {
@@ -25,35 +25,26 @@ export const noComparison: Comparison = { differences: [], expected: [] }
 const say = (key: string, about: Reason["about"] = {}, subject = ""): Reason =>
   reason(`solution/${key}`, about, subject)
 
-function ownerOf(subject: Subject): string {
-  if (subject.type === "object") return titleOf(subject.own ?? subject.model ?? {})
-  const { machine, path } = subject
-  return machine === "laptop" ? code(path.replace("/home/learner/", "~/")) : `${code(path)} on ${code(machine)}`
+/** `finding` is the check's own text. */
+export function describeMistake(mistake: Mistake, finding: string): Comparison {
+  switch (mistake.type) {
+    case "changes":
+      return describeChanges(mistake.changes, mistake.subjects, finding)
+    case "arguments":
+      return describeArguments(mistake.changes)
+    case "steps":
+      return describeSteps(mistake.steps)
+    case "restart":
+      return describeRestart(mistake.subjects)
+    case "answer":
+      return describeAnswer(mistake.file, mistake.extra, mistake.lacksLines)
+    case "delay":
+      return { differences: [say("passes-now")], expected: [] }
+    default:
+      return unreachable(mistake)
+  }
 }
 
-const keyOf = (subject: Subject): string => (subject.type === "file" ? `hosts/${subject.machine}` : subject.key)
-
-function placeOf({ subject, path }: Pick<Change, "subject" | "path">): string {
-  const [, container, inner] = /[cC]ontainers\[(.+?)\]\.(.+)/.exec(path) ?? []
-  if (container && inner) return `${code(inner)} of container ${code(container)} in ${ownerOf(subject)}`
-  const [, field] = /\btemplate\.spec\.(.+)/.exec(path) ?? []
-  if (field) return `${code(field)} of the Pod spec in ${ownerOf(subject)}`
-  return path === "" ? ownerOf(subject) : `${code(path)} of ${ownerOf(subject)}`
-}
-
-const keyOrToken = /\beyJ[\w.-]+|[\w+]{60}[\w+/=]*/g
-
-function shown({ subject, path }: Change, value: Json | undefined): string {
-  const isEncoded = textAt(subject.own ?? subject.model, "kind") === "Secret" && /^data\W/.test(path)
-  if (typeof value !== "string") return valueText(value ?? null)
-  return valueText((isEncoded ? fromBase64(value) : value).replaceAll(keyOrToken, "…"))
-}
-
-const isWhole = ({ path, unit }: Change): boolean => path === "" && unit === "field"
-const isMissing = (change: Change): boolean => change.own === undefined
-const isExtra = (change: Change): boolean => change.model === undefined
-
-/** `subjects` are all that differ, also those that the check does not depend on. `finding` is the check's own text. */
 export function describeChanges(changes: readonly Change[], subjects: readonly Subject[], finding: string): Comparison {
   const expected = changes.filter((change) => !isExtra(change)).map(expectedOf)
   const missing = changes.filter(isMissing)
@@ -137,32 +128,7 @@ const valueMax = 400
 const withoutHeader = ({ apiVersion: _version, kind: _kind, metadata: _metadata, ...rest }: Record<string, Json>) =>
   rest
 
-/** Looks for the value that the model has, in a field of the learner's that the model lacks. */
-function misplacedIn(subjects: readonly Subject[], missing: Change): { from: Change; place: string } | undefined {
-  const { model, field } = missing
-  // Such a value can be anywhere by chance.
-  const isCommon = typeof model === "boolean" || model === 0 || model === 1
-  const search = (path: string, key: string, value: Json | undefined, isInner = false): string | undefined => {
-    if (equalJson(value, model) && (key === field || isNear(key, field) || !(isCommon || isInner))) return path
-    const inner = Array.isArray(value)
-      ? (value as readonly Json[]).map((item) => search(path, key, item, true))
-      : Object.entries(isObject(value) ? value : {}).map(([name, each]) => search(`${path}.${name}`, name, each, true))
-    return inner.find((each) => each !== undefined)
-  }
-  const leavesOf = (change: Change): readonly Change[] => [change, ...partsOf([change]).flat().flatMap(leavesOf)]
-  for (const extra of subjects.flatMap((subject) => changesIn(subject)).filter(isExtra)) {
-    if (isWhole(extra) || isUntouched(extra)) continue
-    for (const leaf of leavesOf(extra)) {
-      const start = leaf.unit === "item" ? leaf.path + (/\[\d+\]$/.exec(leaf.id)?.[0] ?? "") : leaf.path
-      const path = search(start, leaf.field, leaf.own)
-      if (path === undefined) continue
-      return { from: extra, place: placeOf({ ...leaf, path }) }
-    }
-  }
-  return undefined
-}
-
-export function describeArguments(changes: readonly ArgumentChange[]): Comparison {
+function describeArguments(changes: readonly ArgumentChange[]): Comparison {
   const differences = changes.map(({ head, flag, own, model }) => {
     const about = { command: code(head), flag: code(flag), value: code(own) }
     if (own === "") return say(model.startsWith("-") ? "no-flag" : "no-argument", about)
@@ -174,7 +140,7 @@ export function describeArguments(changes: readonly ArgumentChange[]): Compariso
   return comparisonOf(differences, say("tried"), expected)
 }
 
-export const describeSteps = (steps: readonly Step[]): Comparison => ({
+const describeSteps = (steps: readonly Step[]): Comparison => ({
   differences: [
     ...steps.map(({ head, entered, commands }) => {
       const node = commands[0]?.node
@@ -185,8 +151,7 @@ export const describeSteps = (steps: readonly Step[]): Comparison => ({
   expected: [say("expected-steps", { commands: listed(steps.map((step) => code(lineOf(step), valueMax))) })],
 })
 
-/** For a check that passes once these subjects are written as they are, with the restarts that follow. */
-export function describeRestart(subjects: readonly Subject[]): Comparison {
+function describeRestart(subjects: readonly Subject[]): Comparison {
   const machines = subjects.flatMap((each) => (each.type === "file" && each.machine !== "laptop" ? each.machine : []))
   const difference =
     machines.length > 0
@@ -195,10 +160,7 @@ export function describeRestart(subjects: readonly Subject[]): Comparison {
   return { differences: [difference], expected: [] }
 }
 
-export const describeDelay = (): Comparison => ({ differences: [say("passes-now")], expected: [] })
-
-/** For a file that holds the answer to a question: a line that must go, and whether lines must be added. */
-export function describeAnswer(file: FileSubject, extra: Change | undefined, lacksLines: boolean): Comparison {
+function describeAnswer(file: FileSubject, extra: Change | undefined, lacksLines: boolean): Comparison {
   const place = ownerOf(file)
   const differences = [
     ...(extra ? [say("extra-lines", { place, value: shown(extra, extra.own) })] : []),

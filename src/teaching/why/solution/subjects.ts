@@ -28,7 +28,12 @@ export type FileSubject = Versions<Json> & { readonly type: "file"; readonly mac
 export type Subject = ObjectSubject | FileSubject
 
 /** `isOfTask` says whether a namespace, or a name outside namespaces, belongs to the task and not to another. */
-export function objectSubjects(clusters: Clusters, isOfTask: (name: string) => boolean): readonly ObjectSubject[] {
+export const subjectsIn = (clusters: Clusters, isOfTask: (name: string) => boolean): readonly Subject[] => [
+  ...fileSubjects(clusters, isOfTask),
+  ...objectSubjects(clusters, isOfTask),
+]
+
+function objectSubjects(clusters: Clusters, isOfTask: (name: string) => boolean): readonly ObjectSubject[] {
   const [opening, own, model] = [
     storedObjects(clusters.opening),
     storedObjects(clusters.own),
@@ -83,7 +88,7 @@ const linesMax = 400
 /** Keys, certificates and tokens are new each time that they are made, so a difference in them says nothing. */
 const isComparable = (text = ""): boolean => !/-----BEGIN |^eyJ/.test(text) && text.split("\n").length <= linesMax
 
-export function fileSubjects(clusters: Clusters, isOfTask: (name: string) => boolean): readonly FileSubject[] {
+function fileSubjects(clusters: Clusters, isOfTask: (name: string) => boolean): readonly FileSubject[] {
   const keyOf = ({ machine, path }: Pick<FileSubject, "machine" | "path">): string => `${machine}:${path}`
   const byLearner = new Map(differingFiles(clusters.opening, clusters.own).map((file) => [keyOf(file), file.before]))
   const byModel = new Set(differingFiles(clusters.opening, clusters.model).map(keyOf))

@@ -1,9 +1,9 @@
 import { Undo2 } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { filledIn, inlinesIn } from "../../../teaching/lessons/expressions.ts"
-import { goalsIn, groupAt, type LessonState } from "../../../teaching/lessons/lesson-state.ts"
+import type { LessonState } from "../../../teaching/lessons/lesson-state.ts"
 import { offersRestart } from "../../../teaching/lessons/rewind.ts"
+import { givenCode, goalsBefore } from "../../../teaching/lessons/task-text.ts"
 import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
 import { useProgress } from "../course/progress.ts"
 import { onInput } from "../../cluster/engine/connection.ts"
@@ -107,17 +107,8 @@ function RequirementMessage({
 }
 
 function questionAt(lesson: Lesson, step: number, goal: string, values: LessonState["values"] = {}): GoalQuestion {
-  const [first = step] = groupAt(lesson, step)
-  // To repeat a command of an earlier task is the learner's own idea.
-  const previous = lesson.steps.slice(0, first).findLastIndex((each) => goalsIn(each).length > 0)
-  const given = lesson.steps.flatMap(({ blocks }, i) =>
-    inlinesIn(i > previous && i <= step ? blocks : []).flatMap((inline) =>
-      typeof inline !== "string" && "type" in inline && inline.type === "code"
-        ? [filledIn(inline.text, new Map(Object.entries(values[i] ?? {})))]
-        : [],
-    ),
-  )
-  return { goal, after: lesson.steps.slice(0, first).flatMap(goalsIn), given }
+  const task = { steps: lesson.steps, position: step, values }
+  return { goal, after: goalsBefore(task), given: givenCode(task), task }
 }
 
 /** Feedback within the text. It scrolls into view when it appears. */

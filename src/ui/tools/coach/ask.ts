@@ -66,7 +66,9 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const { marks } = activeDraft.getState().store.getState()
   if (place === "editor" && advice && marks.some(({ hint }) => hint === advice.text)) return
   about = command?.phase ?? "past"
-  showNote(advice && { ...advice, place, host: command?.host, isAboutAttempt: isAttempt })
+  // A command that does not exist may have been meant to change something.
+  const isAboutAttempt = isAttempt || /unknown command|command not found/.test(command?.output ?? "")
+  showNote(advice && { ...advice, place, host: command?.host, isAboutAttempt })
 }
 
 function cancelTimers(): void {

@@ -26,6 +26,19 @@ test.each([
   ["coach", "without waiting", choose("Do.", { stage: "checking" }, { source: "coach", text: "Typo." })],
 ])("shows the source %s %s", (source, _, choice) => expect(choice?.shown.source).toBe(source))
 
+const slip = { reason: reason("slip/somewhere", { place: "`a`" }, ""), terms: ["livenessProbe"], hasCorrection: false }
+
+test.each([
+  ["is followed by specific advice", choose("Do.", { slip }), "The mistake is in `a`. Do."],
+  ["replaces general advice", choose("Do.", { slip, isAdviceGeneral: true }), "The mistake is in `a`."],
+  [
+    "stands alone if it has a correction",
+    choose("Do.", { slip: { ...slip, hasCorrection: true } }),
+    "The mistake is in `a`.",
+  ],
+  ["gives way to advice that names it", choose("No liveness probe.", { slip }), "No liveness probe."],
+])("a slip %s", (_, choice, text) => expect(choice?.shown.text).toBe(text))
+
 test("the other messages are details, unless they are about an older text", () => {
   expect(choose("Do.", {})?.others.map(({ text }) => text)).toEqual(["Found."])
   expect(choose("Do.", {}, { source: "unapplied", text: "Apply." })?.others).toEqual([])

@@ -15,10 +15,12 @@ const sources = [
   "coach",
   "refusal",
   "waiting",
+  "correction",
   "failure",
   // The mistake in the cluster.
   "difference",
   "review",
+  "slip",
   "advice",
   "diagnosis",
   "wrong-value",
@@ -61,11 +63,35 @@ export function goalMessages(t: Text, why: string, report: GoalReport | undefine
   const { stage, text, causes, differences = [], isAdviceGeneral, comparesValues } = report
   // Until an attempt has settled, the author's advice may describe the time before it.
   if (stage === "checking" || stage === "settling") return [{ source: "waiting", text: text || t(`why>goal>${stage}`) }]
-  return [
+  const messages: readonly Message[] = [
     { source: isAdviceGeneral ? "general-advice" : "advice", text: report.why ?? why },
     { source: comparesValues && text.length <= briefLength ? "wrong-value" : "finding", text },
     { source: "difference", text: causesText(differences) },
     ...causes.map((cause) => messageOf(t, cause)),
+  ]
+  return report.slip ? withSlip(messages, report.slip) : messages
+}
+
+/** Prose may write `livenessProbe` as "liveness probe". */
+const spaced = (text: string): string =>
+  ` ${text
+    .replaceAll(/(?<=[a-z])(?=[A-Z])|[^\w/:-]+/g, " ")
+    .toLowerCase()
+    .trim()} `
+
+/** A slip says where the mistake is, and was tried in a copy. Advice may be about another mistake, but says why. */
+function withSlip(
+  messages: readonly Message[],
+  { reason, terms, hasCorrection }: NonNullable<GoalReport["slip"]>,
+): readonly Message[] {
+  const text = causesText([reason])
+  const advice = messages.find(({ source }) => source === "advice")
+  const isNamed = terms.some((term) => spaced(advice?.text ?? "").includes(spaced(term)))
+  if (isNamed || messages.some(({ source }) => source === "review")) return [...messages, { source: "finding", text }]
+  if (hasCorrection) return [...messages, { source: "correction", text }]
+  return [
+    ...messages.filter((each) => each !== advice),
+    { source: "slip", text: `${text} ${advice?.text ?? ""}`.trim() },
   ]
 }
 

@@ -203,3 +203,20 @@ test("a lesson's test that has passed can be watched later", async () => {
   expect((await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(130))).trial).toBeUndefined()
   expect((await ask(page, { wantsTrial: true }))?.trial?.lanes.map(({ name }) => name)).toEqual(["web"])
 })
+
+test("a lesson names the argument that its goal depends on, and not a valid choice", async () => {
+  const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "deployment('web').ready == 2" }] })
+  const text = ["kubectl create deployment web --image=nginx:1.27 --replicas=2"]
+  const step = {
+    type: "check",
+    goal: "goal",
+    blocks: [],
+    hints: [[{ type: "code", language: "console", text }]],
+  } as const
+  const question = { given: [], task: { steps: [step], position: 0, values: {} } }
+  await reportAfter(page, run("kubectl create deployment web --image=nginx:1.28 --replicas=1"), until(110))
+  expect((await ask(page, question))?.slip?.reason).toMatchObject({
+    say: "slip/argument",
+    about: { value: "`--replicas 1`" },
+  })
+})

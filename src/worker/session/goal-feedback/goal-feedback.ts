@@ -11,7 +11,7 @@ import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { ShownTrials } from "./shown-trials.ts"
 import { taskStart } from "./task-start.ts"
-import { reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
+import { reportOnCheck, slipIn, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
 
@@ -89,7 +89,11 @@ export class GoalFeedback {
     if (change && history.now < change.at + settlingMin) return checking
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (!attempt) return goal.why === "" ? symptom() : silence
-    return this.#onceSettled(attempt, goal, settled)
+    const report = await this.#onceSettled(attempt, goal, settled)
+    const { task } = question
+    if (!task || report.stage !== "settled" || !policy.can.getAdviceOnCluster) return report
+    const slip = await slipIn(this.#state, task, goal.name, inputs)
+    return { ...report, ...(slip && { slip }) }
   }
 
   /** A finished task of a lesson has nothing left to give away. */

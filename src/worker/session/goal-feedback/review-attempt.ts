@@ -13,7 +13,7 @@ import type { GoalDiagnosis, GoalQuestion } from "../../protocol/scenario.ts"
 import { failedChange, lastWritten, unusedFiles, uselessRollback } from "./review-commands.ts"
 import { scopeOf, taskOf, wordsOfCheck } from "./task-checks.ts"
 import { taskStart } from "./task-start.ts"
-import { misspeltPaths, quotesLearner } from "../../../teaching/why/review/own-words.ts"
+import { quotesLearner } from "../../../teaching/why/review/own-words.ts"
 
 export interface Attempt {
   readonly kernel: Kernel
@@ -48,8 +48,6 @@ export function withReview<Diagnosis extends GoalDiagnosis>(
   const remarks = onePerKind([
     ...failedChange(kernel, commands, question.given ?? []),
     ...uselessRollback(commands, ctx),
-    // A task's comparison with its solution finds these.
-    ...(task ? [] : misspeltPaths(written, feedback)),
     // A check that names a file reads the file itself.
     ...unusedFiles(kernel, commands, ctx).filter(({ about }) => !feedback.includes(textAt(about, "path"))),
     ...hosts

@@ -1,5 +1,4 @@
-// A copy of a cluster, in which commands run and a task's check is tried. Nothing that happens in it is recorded.
-import { deepFreeze } from "../../../core/base/freeze.ts"
+// A copy of a cluster, in which commands run and a check is tried. Nothing that happens in it is recorded.
 import { micros, millis, minutes, seconds } from "../../../core/base/time.ts"
 import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
@@ -9,50 +8,36 @@ import { adminConfigPath } from "../../../teaching/why/solution/adopt.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import { servedUnder } from "../../../world/cluster/observe.ts"
-import { initialGoalState, isDecided } from "../../../world/scenarios/goals.ts"
 import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
-import type { WrittenTask } from "../../../world/scenarios/script/written.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 
 const eventsPerSlice = 2_000
 const stride = millis(500)
 const commandTimeout = minutes(2)
-/** Longer than the settling time of a submission, and than its wait for files and probes. */
-const gradingTimeout = minutes(1)
 /** In a replay, the learner's pauses are cut to this. */
 const pauseMax = seconds(20)
 const rolloutWaitsMax = 40
-const practiceMinutes = 600
 const runnerSlot = 2
 
-export class TrialCluster {
+export abstract class TrialCluster {
   readonly kernel: Kernel
   readonly #copy: ClusterCopy
 
   constructor(original: Kernel, budget: Budget) {
     this.#copy = ClusterCopy.of(original, { budget, eventsPerSlice, stride })
     this.kernel = this.#copy.kernel
-    // The run is open again, also after an exam. No later step of its timeline runs, since it may be the learner's.
-    this.#changeRun((run) => {
-      const timeline = (run.script.timeline ?? []).filter((step) => run.steps.has(step.name))
-      run.script = deepFreeze({ ...run.script, minutes: practiceMinutes, timeline })
-      Object.assign(run, { phase: "playing", endedAt: undefined, isOpening: false })
-      run.openedAt ??= this.kernel.now
-      delete run.submittedAt
-    })
   }
 
   /** Runs the commands one after another, whether they fail or not. */
   *run(commands: readonly ShellCommand[]): Sliced<void> {
     const laptop = this.kernel.ownHost(this.#laptop)
     laptop.disk.view.set(adminConfigPath, laptop.spec.disk?.["/home/learner/.kube/config"] ?? "")
-    for (const { node, line, stdin } of commands) {
+    for (const { node, line, stdin, shell = "trial" } of commands) {
       const host = this.kernel.hosts.find(({ spec, removed }) => spec.name === node && !removed)
       if (node !== undefined && !host) continue
       const run = `trial-${this.kernel.now}`
       const to = host ? actorId(host.id, 0) : actorId(this.#laptop, 1)
-      const input = stdin === undefined ? { shell: "trial" } : { stdin }
+      const input = stdin === undefined ? { shell } : { stdin }
       this.#copy.enter(to, { type: "terminal/line", run, line, ...input })
       yield* this.wait(commandTimeout, () => this.#copy.command(run)?.exit !== undefined)
     }
@@ -73,29 +58,10 @@ export class TrialCluster {
     yield* this.#copy.wait({ until: micros(this.#copy.now + time), isDone })
   }
 
-  /** Submits the work for these checks alone. */
-  *passes(goals: readonly string[]): Sliced<boolean> {
-    yield* this.#waitForRollouts()
-    const onlyChecks = (task: WrittenTask): WrittenTask => ({
-      ...task,
-      checks: task.checks.map((check, i) =>
-        goals.includes(`${task.name}-${i + 1}`) ? check : { text: "Not tried", expect: "true" },
-      ),
-    })
-    this.#changeRun((run) => {
-      run.script = deepFreeze({ ...run.script, tasks: (run.script.tasks ?? []).map(onlyChecks) })
-      // To adopt a field, an object may have been replaced, which `preserve` must not hold against the learner.
-      delete run.baselines
-      for (const table of [run.goals, run.tests, run.samples]) for (const key of table.keys()) table.delete(key)
-    })
-    this.#copy.enter(actorId(this.#laptop, runnerSlot), { type: "play/submit" })
-    const states = () => goals.map((goal) => runnerStateIn(this.kernel)?.runState?.goals.get(goal) ?? initialGoalState)
-    yield* this.wait(gradingTimeout, () => states().every(isDecided))
-    return states().every(({ state }) => state === "passed")
-  }
+  abstract passes(goals: readonly string[]): Sliced<boolean>
 
   /** A rollout waits for the grace period of each old Pod, which can take longer than a submission does. */
-  *#waitForRollouts(): Sliced<void> {
+  protected *waitForRollouts(): Sliced<void> {
     for (let waits = 0, quiet = 0; waits < rolloutWaitsMax && quiet < 2; waits++) {
       yield* this.wait(seconds(4))
       const pods = servedUnder(this.kernel, "/registry/pods/")
@@ -107,7 +73,11 @@ export class TrialCluster {
     return this.kernel.hosts.find(({ spec }) => spec.name === "laptop")?.id as HostId
   }
 
-  #changeRun(change: (run: RunState) => void): void {
+  protected sendToRunner(body: Input["body"]): void {
+    this.#copy.enter(actorId(this.#laptop, runnerSlot), body)
+  }
+
+  protected changeRun(change: (run: RunState) => void): void {
     const runner = this.kernel.ownActor(this.kernel.ownHost(this.#laptop), runnerSlot)
     const run = (runner?.state as RunnerState | undefined)?.runState
     if (run) change(run)

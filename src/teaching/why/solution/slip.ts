@@ -1,0 +1,181 @@
+// Names a learner's mistake in a lesson. It speaks of what they wrote, and leaves what they have not tried to the hints.
+import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
+import { isNear } from "../../../core/base/spelling.ts"
+import { code, flowYaml } from "../../../world/scenarios/findings/wording.ts"
+import type { Reason } from "../contract.ts"
+import { reason } from "../not/diagnosis.ts"
+import { labelOf } from "./blend.ts"
+import { changesIn, isExtra, isMissing, isUntouched, isWhole, substituteFor, type Change } from "./changes.ts"
+import { isTelling, lineOf, type ArgumentChange, type Step } from "./commands.ts"
+import type { Mistake } from "./mistake.ts"
+import { misplacedIn, ownerOf, placeOf, shown } from "./places.ts"
+import type { Subject } from "./subjects.ts"
+
+export interface Slip {
+  readonly reason: Reason
+  /** A message that has one of these words names the same mistake. */
+  readonly terms: readonly string[]
+  /** Whether it says what to write, and not only where the mistake is. */
+  readonly hasCorrection: boolean
+}
+
+/** A longer difference is more than one mistake. */
+const quoteMax = 60
+
+const pointer = (key: string, about: Reason["about"], ...terms: readonly string[]): Slip => ({
+  reason: reason(`slip/${key}`, about, ""),
+  terms,
+  hasCorrection: false,
+})
+
+const correction = (key: string, about: Reason["about"], ...terms: readonly string[]): Slip => ({
+  ...pointer(key, about, ...terms),
+  hasCorrection: true,
+})
+
+/** `text` has the values that the lesson has shown. */
+export function describeSlip(mistake: Mistake, text: string): Slip | undefined {
+  if (mistake.type === "changes") return ofChanges(mistake.changes, mistake.subjects, text)
+  if (mistake.type === "arguments") return ofArguments(mistake.changes, text)
+  return mistake.type === "steps" && mistake.steps[0] ? ofStep(mistake.steps[0], text) : undefined
+}
+
+const wordsOf = (text: string): readonly string[] =>
+  (text.match(/[^\s,;=&?'"`()[\]{}]+/g) ?? []).map((word) => word.replace(/(?<=\w)[.:]$/, ""))
+
+/** Whether the solution's value gives nothing away: the lesson has shown it, or the learner has only misspelt it. */
+function isKnown(meant: string, own: string, text: string): boolean {
+  const known = new Set(wordsOf(`${text} ${own}`))
+  const isMisspelt = (word: string): boolean =>
+    /[a-z]{3}/i.test(word) && wordsOf(own).some((typed) => isNear(typed, word) && digitsOf(typed) === digitsOf(word))
+  return wordsOf(meant).every((word) => known.has(word) || isMisspelt(word))
+}
+
+const digitsOf = (word: string): string => word.replaceAll(/\D/g, "")
+
+function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | undefined {
+  const first = changes.find(({ own }) => own !== "") ?? changes[0]
+  if (!first) return undefined
+  const { head, flag, own } = first
+  // One flag may stand in place of another.
+  const model = first.model || (changes.find((each) => each.own === "" && each.source === first.source)?.model ?? "")
+  if (head === ">") return correction("other-file", { value: code(own), meant: code(model) })
+  const command = code(head)
+  const canTell = isKnown(model, own, text)
+  if (own === "" && (canTell || model.startsWith("-")))
+    return correction(
+      "no-argument",
+      { command, meant: code(canTell ? model : flag) },
+      model.startsWith("-") ? flag : model,
+    )
+  if (own === "") return pointer("incomplete-command", { command })
+  const withFlag = (word: string): string =>
+    code(flag.startsWith("--") && !own.startsWith("-") ? `${flag} ${word}` : word)
+  const value = withFlag(own)
+  if (model === "") return correction("extra-argument", { command, value }, own)
+  return canTell
+    ? correction("other-argument", { command, value, meant: withFlag(model) })
+    : pointer("argument", { command, value }, own)
+}
+
+function ofStep(step: Step, text: string): Slip | undefined {
+  const { head, entered, skipped, commands } = step
+  if (skipped) return correction("no-stage", { command: code(head), meant: code(skipped) }, skipped)
+  const node = commands[0]?.node
+  const where = node === undefined ? {} : { context: "node", node: code(node) }
+  const command = code(lineOf(step))
+  if (lineOf(step).includes("\n")) return undefined
+  if (entered === "same") return isTelling(step) ? pointer("again", { command, ...where }, head) : undefined
+  return text.includes(lineOf(step)) ? pointer("not-run", { command, ...where }, head) : undefined
+}
+
+function ofChanges(changes: readonly Change[], subjects: readonly Subject[], text: string): Slip | undefined {
+  for (const change of changes.filter((each) => !isWhole(each) && (isMissing(each) || isUntouched(each)))) {
+    const other = misplacedIn(subjects, change)?.place
+    if (other) return correction("misplaced", twoPlaces(other, placeOf(change)))
+  }
+  // The learner's field may be as good as the solution's, with a mistake somewhere in it.
+  const [substitute] = changes.filter(isMissing).flatMap((change) => substituteFor(change) ?? [])
+  if (substitute) return ofWrongValue(substitute)
+  const [own, another] = changes.filter((change) => !isUntouched(change))
+  const needed = changes.find(isUntouched)
+  if (needed) return ofOtherEdit(needed, subjects, text) ?? (own && !isExtra(own) ? ofEdit(own, text) : undefined)
+  // One of several differences can be a valid choice, which is needed only to make room for the solution's other parts.
+  if (another)
+    return changes
+      .filter((change) => !isMissing(change) && !isExtra(change))
+      .map((change) => ofEdit(change, text))
+      .find((slip) => slip?.hasCorrection)
+  return own && ofEdit(own, text)
+}
+
+/** The learner has changed something else than the task needs. */
+function ofOtherEdit(needed: Change, subjects: readonly Subject[], text: string): Slip | undefined {
+  const edits = subjects.flatMap((subject) => changesIn(subject)).filter((each) => !isUntouched(each) && !isWhole(each))
+  const stray = edits.find(({ subject, path, own }) => own !== undefined && !isEditedBySolution(subject, path))
+  if (!stray || isWhole(needed)) return undefined
+  const about = twoPlaces(placeOf(stray), placeOf(needed))
+  const isSameEdit = stray.field === needed.field && equalJson(stray.own, needed.model)
+  if (isSameEdit) return correction("misplaced", about)
+  return /[A-Z]|^\w{8}/.test(needed.field) && isKnown(needed.field, "", text) && !isExtra(needed)
+    ? correction("other-field", about, stray.field)
+    : pointer("no-effect", { other: briefPlaceOf(stray) }, stray.field)
+}
+
+const isEditedBySolution = (subject: Subject, path: string): boolean =>
+  changesIn({ ...subject, own: subject.opening } as Subject).some((edit) => path.startsWith(edit.path))
+
+function ofEdit(change: Change, text: string): Slip | undefined {
+  const { subject, field, unit, own = null, model = null } = change
+  const place = briefPlaceOf(change)
+  if (isWhole(change) && isExtra(change)) return pointer("extra-object", { place: ownerOf(subject) })
+  if (isWhole(change) && isMissing(change)) return undefined
+  if (unit === "order") return pointer("order", { place }, "order")
+  if (isMissing(change) && unit === "field") return correction("unset", { place }, field)
+  if (isMissing(change)) return ofMissingPart(place, labelOf(model) || flowYaml(model), text)
+  if (isExtra(change)) return pointer("extra", { place, value: shown(change, own) }, field)
+  const [typed, meant] = differingParts(own, model)
+  const isPart = unit !== "field" || typed !== plainText(own)
+  if (typed === "" && meant !== "") return ofMissingPart(place, meant, text)
+  if (typed !== "" && meant === "") return pointer("extra", { place, value: code(typed) }, typed)
+  if (typed.length > quoteMax) return pointer("somewhere", { place })
+  if (isPart && typed !== "")
+    return isKnown(meant, typed, text)
+      ? correction("other-part", { place, value: code(typed), meant: code(meant) })
+      : pointer("part", { place, value: code(typed) }, typed)
+  const about = { place, value: shown(change, own), meant: shown(change, model) }
+  if (!isKnown(about.meant, about.value, text)) return ofWrongValue(change)
+  return correction("other-value", about, ...(isNear(typed, meant) ? [] : [typed]))
+}
+
+const ofWrongValue = (change: Change): Slip =>
+  pointer("value", { place: briefPlaceOf(change), value: shown(change, change.own) }, plainText(change.own ?? null))
+
+const ofMissingPart = (place: string, meant: string, text: string): Slip =>
+  isKnown(meant, "", text)
+    ? correction("no-part", { place, meant: code(meant) }, meant)
+    : pointer("incomplete", { place })
+
+const plainText = (value: Json): string =>
+  Array.isArray(value) && !value.some(isObject) ? value.join(" ") : flowYaml(value)
+
+/** What is left of two values without the words that both begin and end with. */
+function differingParts(own: Json, model: Json): readonly [own: string, model: string] {
+  const [ours = [], theirs = []] = [own, model].map((value) => plainText(value).trim().split(/\s+/))
+  while (ours.length > 0 && ours[0] === theirs[0]) for (const words of [ours, theirs]) words.shift()
+  while (ours.length > 0 && ours.at(-1) === theirs.at(-1)) for (const words of [ours, theirs]) words.pop()
+  return [ours.join(" "), theirs.join(" ")]
+}
+
+/** Without the way to the innermost `spec`, and without an item's name where that is the value itself. */
+const briefPlaceOf = (change: Change): string =>
+  placeOf(change)
+    .replace(/^`(\w+\.)*spec\./, "`")
+    .replace(/\[[^\]]*\](?=\.(name|key|type)`)/, "")
+
+/** If both fields are of the same thing, it is not named. */
+function twoPlaces(other: string, place: string): Reason["about"] {
+  const owner = / of .*/
+  const isSameOwner = owner.exec(other)?.[0] === owner.exec(place)?.[0]
+  return isSameOwner ? { other: other.replace(owner, ""), place: place.replace(owner, "") } : { other, place }
+}

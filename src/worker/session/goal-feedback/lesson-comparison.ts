@@ -1,0 +1,77 @@
+// Compares an attempt at a lesson's task with the solution that its text and its hints give.
+import { micros, minutes, seconds } from "../../../core/base/time.ts"
+import type { Budget } from "../../../core/sim/copy.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { shownCommands } from "../../../teaching/lessons/check/shown-code.ts"
+import { givenValues, stepsOfTask, type LessonTask } from "../../../teaching/lessons/task-text.ts"
+import {
+  argumentChanges,
+  isTelling,
+  lineOf,
+  redirectChanges,
+  stepsOf,
+} from "../../../teaching/why/solution/commands.ts"
+import { describeSlip, type Slip } from "../../../teaching/why/solution/slip.ts"
+import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
+import { subjectsIn } from "../../../teaching/why/solution/subjects.ts"
+import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
+import { DifferenceSearch, enteredText, type Work } from "./difference-search.ts"
+import { LessonTrial } from "./lesson-trial.ts"
+
+/** The learner waits for the message. */
+const eventsMax = 100_000
+const solutionTimeout = minutes(3)
+/** A repair may take this much longer than the solution, for example because of a back-off. */
+const repairMargin = seconds(20)
+const commandPause = seconds(5)
+
+/** Undefined if the task has no written solution, or the attempt is not close to it. */
+export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Slip | undefined> {
+  const solution = solutionOf(task, work)
+  if (solution.length === 0) return undefined
+  const budget: Budget = { events: eventsMax }
+  const model = new LessonTrial(work.opening, budget, solutionTimeout)
+  for (const command of solution) {
+    yield* model.run([command])
+    yield* model.wait(commandPause)
+  }
+  const solvedAt = model.kernel.now
+  if (!(yield* model.passes([goal]))) return undefined
+  const timeout = micros(model.kernel.now - solvedAt + repairMargin)
+  const copyOf = (kernel: Kernel): LessonTrial => new LessonTrial(kernel, budget, timeout)
+
+  const entered = work.inputs.map(enteredText)
+  const text = givenValues(task)
+  const steps = stepsOf(solution, entered)
+  const subjects = subjectsIn({ opening: work.opening, own: work.kernel, model: model.kernel }, () => true)
+  const search = new DifferenceSearch({ ...work, steps, subjects, passed: [], copyOf, budget })
+  // What the learner typed comes before what it led to.
+  const searches = [
+    search.byArguments(goal, [...redirectChanges(entered, solution), ...argumentChanges(entered, solution)]),
+    search.bySettings(goal, subjects, new Set(text.split(/[^\w-]+/))),
+    search.bySteps(
+      goal,
+      steps.filter((step) => isTelling(step) || step.skipped || text.includes(lineOf(step))),
+    ),
+  ]
+  for (const each of searches) {
+    const mistake = yield* each
+    const slip = mistake && describeSlip(mistake, text)
+    if (slip || mistake?.type === "delay") return slip
+  }
+  return undefined
+}
+
+function solutionOf(task: LessonTask, { inputs }: Work): readonly ShellCommand[] {
+  // The learner's shell has the directory and the variables of earlier steps.
+  const [shell] = inputs.flatMap(({ body }) => (body.type === "terminal/line" ? (body.shell ?? []) : []))
+  return stepsOfTask(task)
+    .flatMap(({ step, values }) => shownCommands(task, step, values))
+    .filter(({ fails }) => !fails)
+    .map(({ line, stdin, host }) => ({
+      line,
+      ...(stdin && { stdin }),
+      ...(host && { node: host }),
+      ...(shell && { shell }),
+    }))
+}

@@ -1,0 +1,68 @@
+// Answers the page's question about an attempt at a lesson's task, without making the learner wait for long.
+import { micros } from "../../../core/base/time.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
+import { hasAnswered } from "../../../teaching/coach/attempts.ts"
+import type { LessonTask } from "../../../teaching/lessons/task-text.ts"
+import type { Slip } from "../../../teaching/why/solution/slip.ts"
+import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
+import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
+import { localOf } from "../../history/history.ts"
+import type { SessionState } from "../session-state.ts"
+import { unlessBroken } from "./difference-search.ts"
+import { findSlip } from "./lesson-comparison.ts"
+
+interface Search {
+  readonly goal: string
+  readonly lastAnswer: Input
+  readonly work: Promise<Sliced<Slip | undefined>>
+  slip?: Slip | undefined
+}
+
+/** After this time the report goes without the slip, and the next question resumes the search. */
+const timeoutMillis = 4_000
+
+/** Each session's latest search. */
+const searches = new WeakMap<SessionState, Search>()
+
+/** `inputs` are those since the task began. */
+export async function slipIn(
+  state: SessionState,
+  task: LessonTask,
+  goal: string,
+  inputs: readonly Input[],
+): Promise<Slip | undefined> {
+  const actions = inputs.filter(({ body }) => !body.type.startsWith("play/"))
+  const lastAnswer = actions.findLast((input) => hasAnswered([input]))
+  if (!lastAnswer || state.history.local.kernel.setup.owns) return undefined
+  const known = searches.get(state)
+  const isKnown = known?.goal === goal && known.lastAnswer === lastAnswer
+  const search: Search = isKnown ? known : { goal, lastAnswer, work: startSearch(state, task, goal, actions) }
+  searches.set(state, search)
+  const deadline = state.env.wallMillis() + timeoutMillis
+  const work = await search.work
+  while (!state.isStopped && searches.get(state) === search && state.env.wallMillis() < deadline) {
+    const step = work.next()
+    if (step.done) return (search.slip ??= step.value)
+    await state.soon()
+  }
+  return undefined
+}
+
+const copyOf = (kernel: Kernel): Kernel => ClusterCopy.of(kernel, { budget: { events: 0 } }).kernel
+
+async function startSearch(
+  { history, soon }: SessionState,
+  task: LessonTask,
+  goal: string,
+  inputs: readonly Input[],
+): Search["work"] {
+  // The learner goes on working in the original.
+  const kernel = copyOf(history.local.kernel)
+  const before = await history.scratch(history.branch.id, micros((inputs[0]?.at ?? history.now) - 1), soon)
+  try {
+    return unlessBroken(findSlip({ opening: copyOf(localOf(before).kernel), kernel, inputs }, task, goal))
+  } finally {
+    before.close()
+  }
+}
