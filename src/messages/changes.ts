@@ -20,6 +20,8 @@ export const changes = {
   earlier: "earlier",
   showCommit: "Read it with git show {{id}}",
   statusOf: "Status of",
+  machine: "Machine {{machine}}",
+  process: "{{process}} on {{machine}}",
   before: "Before",
   after: "After",
 } as const

@@ -171,6 +171,13 @@ function Actions({ actions }: Pick<ChangesListed, "actions">): ReactNode {
 
 function Statuses({ statuses }: { readonly statuses: readonly StatusChange[] }): ReactNode {
   const t = useText()
+  const kinds = useWorld(({ booted }) => booted?.kinds)
+  const titleOf = (key: string): string => {
+    const [plural, ...path] = key.replace(/\/default(?=\/)/, "").split("/")
+    const [machine, process] = path
+    if (plural === "hosts") return t(process ? "changes>process" : "changes>machine", { machine, process })
+    return `${kinds?.find((each) => each.plural === plural)?.kind ?? plural} ${path.join("/")}`
+  }
   return (
     <table className="justify-self-start text-small" data-testid="status-changes">
       <thead className="text-left text-muted">
@@ -183,7 +190,7 @@ function Statuses({ statuses }: { readonly statuses: readonly StatusChange[] }):
       <tbody translate="no">
         {statuses.map(({ key, before = "–", after = "–", look }) => (
           <tr key={key} className="*:py-px *:pr-6 *:align-top">
-            <td className="wrap-anywhere">{key}</td>
+            <td className="wrap-anywhere">{titleOf(key)}</td>
             <td>{before}</td>
             <td className={look === "failed" || look === "unknown" ? "font-medium text-failed" : ""}>{after}</td>
           </tr>
