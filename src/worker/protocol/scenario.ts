@@ -93,6 +93,8 @@ export interface GoalReport extends GoalDiagnosis {
   readonly stage: "unattempted" | "checking" | "settling" | "settled"
   /** The author's message, if the goal's own is from before the attempt. */
   readonly why?: string
+  /** In a lesson, a message that has one of these values counts as a hint. */
+  readonly valuesToFind?: readonly string[]
   /** Set if a question with `wantsComparison` may get more. */
   readonly canCompare?: true
   /** What happened in the copy in which the goal's test ran. */

@@ -5,6 +5,7 @@ import type { Text } from "../../../messages/format.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import { plainError } from "./plain-error.ts"
+import { givesAway } from "../../../teaching/lessons/giveaways.ts"
 
 /** The most specific comes first. */
 const sources = [
@@ -39,6 +40,8 @@ export interface Message {
   readonly text: string
   /** A program's own words, which are never the message itself. */
   readonly output?: string | undefined
+  /** Whether it gives away a value that the learner was to find. */
+  readonly isHint?: boolean
 }
 
 export interface Choice {
@@ -69,7 +72,10 @@ export function goalMessages(t: Text, why: string, report: GoalReport | undefine
     { source: "difference", text: causesText(differences) },
     ...causes.map((cause) => messageOf(t, cause)),
   ]
-  return report.slip ? withSlip(messages, report.slip) : messages
+  const { slip, valuesToFind = [] } = report
+  return (slip ? withSlip(messages, slip) : messages).map((message) =>
+    givesAway(message.text, valuesToFind) ? { ...message, isHint: true } : message,
+  )
 }
 
 /** Prose may write `livenessProbe` as "liveness probe". */

@@ -1,8 +1,9 @@
 import { ChevronRight } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { useEffect, useState, type ReactNode } from "react"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
-import type { Choice } from "./choose-message.ts"
+import { recordHelp } from "../coach/ask.ts"
+import type { Choice, Message } from "./choose-message.ts"
 
 interface Props {
   readonly choice: Choice
@@ -17,15 +18,15 @@ export function MessageView({ choice: { shown, others }, children }: Props): Rea
   return (
     <div className="flex flex-wrap items-center gap-x-2 gap-y-1 wrap-anywhere">
       <p className="w-full" data-source={shown.source} data-testid="message">
-        <TextWithCode text={shown.text} />
+        <MessageText message={shown} />
       </p>
       {children}
       {(others.length > 0 || output) && (
         <Folded title={t("why>goal>details")}>
           <div className="grid w-full grid-cols-1 justify-items-start gap-1.5 text-body" data-testid="message-details">
-            {others.map(({ text }, i) => (
+            {others.map((message, i) => (
               <p key={i}>
-                <TextWithCode text={text} />
+                <MessageText message={message} />
               </p>
             ))}
             <pre translate="no" className="text-small whitespace-pre-wrap text-muted empty:hidden">
@@ -36,6 +37,13 @@ export function MessageView({ choice: { shown, others }, children }: Props): Rea
       )}
     </div>
   )
+}
+
+function MessageText({ message: { text, isHint } }: { readonly message: Message }): ReactNode {
+  useEffect(() => {
+    if (isHint) recordHelp()
+  }, [isHint])
+  return <TextWithCode text={text} />
 }
 
 export function Folded({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {

@@ -11,7 +11,7 @@ import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { ShownTrials } from "./shown-trials.ts"
 import { taskStart } from "./task-start.ts"
-import { reportOnCheck, slipIn, withReview } from "./review-attempt.on-demand.ts"
+import { compareWithLesson, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
 
@@ -91,9 +91,8 @@ export class GoalFeedback {
     if (!attempt) return goal.why === "" ? symptom() : silence
     const report = await this.#onceSettled(attempt, goal, settled)
     const { task } = question
-    if (!task || report.stage !== "settled" || !policy.can.getAdviceOnCluster) return report
-    const slip = await slipIn(this.#state, task, goal.name, inputs)
-    return { ...report, ...(slip && { slip }) }
+    if (!task || report.stage !== "settled") return report
+    return { ...report, ...(await compareWithLesson(this.#state, task, goal.name, inputs)) }
   }
 
   /** A finished task of a lesson has nothing left to give away. */

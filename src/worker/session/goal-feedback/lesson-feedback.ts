@@ -3,11 +3,13 @@ import { micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { hasAnswered } from "../../../teaching/coach/attempts.ts"
+import { valuesToFind } from "../../../teaching/lessons/giveaways.ts"
 import type { LessonTask } from "../../../teaching/lessons/task-text.ts"
 import type { Slip } from "../../../teaching/why/solution/slip.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import { localOf } from "../../history/history.ts"
+import type { GoalReport } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
 import { unlessBroken } from "./difference-search.ts"
 import { findSlip } from "./lesson-comparison.ts"
@@ -26,7 +28,18 @@ const timeoutMillis = 4_000
 const searches = new WeakMap<SessionState, Search>()
 
 /** `inputs` are those since the task began. */
-export async function slipIn(
+export async function compareWithLesson(
+  state: SessionState,
+  task: LessonTask,
+  goal: string,
+  inputs: readonly Input[],
+): Promise<Pick<GoalReport, "slip" | "valuesToFind">> {
+  const slip = state.policy.can.getAdviceOnCluster ? await slipIn(state, task, goal, inputs) : undefined
+  const entered = inputs.flatMap(({ body }) => Object.values(body).filter((value) => typeof value === "string"))
+  return { valuesToFind: valuesToFind(task, entered.join(" ")), ...(slip && { slip }) }
+}
+
+async function slipIn(
   state: SessionState,
   task: LessonTask,
   goal: string,
