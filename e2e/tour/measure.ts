@@ -19,6 +19,7 @@ export interface Measurements {
   readonly stageShare: number
   readonly diagramTexts: readonly DrawnText[]
   readonly terminalRows: number
+  readonly terminalText: string
   /** How many lines the editor on the stage has room for, if there is one. */
   readonly editorLines: number | undefined
   /** Its Apply button, and the line at fault. */
@@ -158,6 +159,9 @@ export function measure(page: typeof selectors): Measurements {
     stageShare: (stage.width * stage.height) / (innerWidth * innerHeight),
     diagramTexts: all(`${page.diagram} *`).flatMap(textsOf),
     terminalRows: all(page.terminalRow).filter((row) => obstacleTo(row) === "").length,
+    terminalText: all(page.terminalRow)
+      .map(({ textContent }) => textContent)
+      .join("\n"),
     editorLines: all(`${page.editor} :is(${page.editorText})`).map((text) =>
       Math.floor(visibleBox(text).height / linePixels),
     )[0],

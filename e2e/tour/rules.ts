@@ -38,6 +38,8 @@ const rules: Readonly<Record<string, Rule>> = {
     const hasMadeWayForResult = isPhone && phase === "done" && terminalRows === 0
     return when(usedTerminal && !hasMadeWayForResult && terminalRows < terminalRowsMin, `shows ${terminalRows} rows`)
   },
+  prompt: ({ terminalText }, { usedTerminal, phase }) =>
+    when(usedTerminal && phase === "mistaken" && !/[$#]\s*$/.test(terminalText), "is out of view"),
   editor: ({ editorLines = editorLinesMin, editorParts }, { usedEditor = false }) => [
     ...when(editorLines < editorLinesMin, `shows ${editorLines} lines`),
     ...(usedEditor ? obstructed(editorParts) : []),

@@ -58,6 +58,8 @@ export class XtermScreen {
   /** An embed is too narrow for most tables. */
   readonly #wideOutput: WideOutput | undefined
   readonly #sizes = new ResizeObserver(() => this.#resize())
+  readonly #visibility: IntersectionObserver
+  #isInView = false
   /** Whether the last key was Escape, after which Tab moves focus out. */
   #leaving = false
 
@@ -102,6 +104,11 @@ export class XtermScreen {
       if (text !== before.text) this.#terminal.scrollToBottom()
     })
     this.#sizes.observe(this.element)
+    this.#visibility = new IntersectionObserver((entries) => {
+      this.#isInView = entries.at(-1)?.isIntersecting ?? false
+      this.#resize()
+    })
+    this.#visibility.observe(this.element)
     this.#endColours = onColoursChange(() => (this.#terminal.options.theme = terminalTheme()))
     this.redraw()
     // xterm needed the document to measure its font. A screen whose tab closes meanwhile is never mounted.
@@ -136,6 +143,7 @@ export class XtermScreen {
 
   close(): void {
     this.#sizes.disconnect()
+    this.#visibility.disconnect()
     this.#endColours()
     this.#endStyles()
     this.#unsubscribe()
@@ -174,11 +182,13 @@ export class XtermScreen {
     const size = this.element.isConnected && this.element.clientWidth > 0 ? this.#fit.proposeDimensions() : undefined
     if (!size || Number.isNaN(size.cols)) return
     const columns = this.#wideOutput?.columnsFor(size.cols) ?? size.cols
-    if (columns === this.#terminal.cols && size.rows === this.#terminal.rows) return
+    // If its height changes before it knows that it is in view, xterm stops following the output.
+    const { rows } = this.#isInView ? size : this.#terminal
+    if (columns === this.#terminal.cols && rows === this.#terminal.rows) return
     this.#session.resized.before()
     this.#terminal.write("", () => {
-      this.#terminal.resize(columns, size.rows)
-      this.#session.resized.after(columns, size.rows)
+      this.#terminal.resize(columns, rows)
+      this.#session.resized.after(columns, rows)
       // The element may have returned to its earlier size in the meantime.
       this.#resize()
     })
