@@ -22,7 +22,10 @@ function scrollToTarget(element: HTMLElement | null): void {
     // An empty outcome is not displayed, and would report its place as the top of the window.
     const shown = element.getClientRects().length > 0 ? element : element.parentElement
     if (!shown) return
+    // This puts a pinned task at its place in the text.
+    scroller.toggleAttribute("data-measuring", true)
     const [inner, outer] = [shown.getBoundingClientRect(), scroller.getBoundingClientRect()]
+    scroller.toggleAttribute("data-measuring", false)
     const margin = "part" in element.dataset ? 0 : marginPixels
     const below = Math.max(0, inner.bottom + margin - outer.bottom)
     scroller.scrollBy({ top: Math.min(below, inner.top - margin - outer.top) })

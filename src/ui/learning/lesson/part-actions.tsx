@@ -29,7 +29,7 @@ export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }
       className="task-band grid shrink-0 grid-cols-[minmax(0,1fr)_auto] items-end gap-x-1 gap-y-2 py-3 compact:gap-y-1 compact:py-2"
       data-task-actions
     >
-      <TaskStatusSlot.Place className="col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22" />
+      <TaskStatusSlot.Place className="col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22 compact:text-small" />
       <TaskMessageSlot.Place className="col-span-2 max-h-[40vh] overflow-y-auto empty:hidden compact:max-h-[20vh]" />
       <fieldset className="flex min-w-0 flex-wrap items-center gap-1.5">
         <TaskActionsSlot.Place className="contents" />

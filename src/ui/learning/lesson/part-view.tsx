@@ -9,6 +9,9 @@ import { useSettings } from "../../view-state/settings.ts"
 import { isTabShown } from "../../view-state/panes.ts"
 import { LabNotes } from "./lab-step.tsx"
 import { column, StepList } from "./step-list.tsx"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { reportHeight } from "./part-height.ts"
+import { pinTask } from "./pin-task.ts"
 import { Recall } from "./recall.tsx"
 import { StepMessage } from "./step-message.tsx"
 
@@ -28,7 +31,8 @@ interface Props {
 function arrive(element: HTMLElement | null): () => void {
   const { activeElement, body } = document
   if (activeElement === body || activeElement?.contains(element)) element?.focus({ preventScroll: true })
-  return holdInView(element)
+  const ends = [holdInView(element), reportHeight(element)]
+  return () => ends.forEach((end) => end())
 }
 
 /** The part on the stage: its text, its task, and the feedback or the outcome. */
@@ -37,6 +41,8 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
   const isEnding = part.tasks.length === 0
   const task = lesson.steps[part.tasks[0] ?? -1]
   const hasOwnMessage = task?.type === "check" && task.title === undefined && !lesson.lab && !isFinished
+  // An embed has its editors in the text, which then needs all the room.
+  const keepTaskInView = sharesColumn ? scrollIntoView : isEmbedded ? undefined : pinTask
   const render = (indexes: readonly number[]): ReactNode => (
     <StepList lesson={lesson} record={record} indexes={indexes} edited={edited} />
   )
@@ -65,7 +71,7 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
       {!isEnding && (
         <div
           className={`task-band ${column} pt-4 pb-1 not-has-[>:not(:empty)]:hidden compact:pt-2`}
-          ref={sharesColumn && !isFinished && !lesson.lab ? scrollIntoView : undefined}
+          ref={isFinished || lesson.lab ? undefined : keepTaskInView}
           data-task
         >
           {render(part.tasks)}

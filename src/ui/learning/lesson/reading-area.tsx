@@ -8,7 +8,11 @@ export function ReadingArea({ children }: { readonly children: ReactNode }): Rea
   const t = useText()
   const area = useRef<HTMLDivElement>(null)
   const { before, after } = useOverflow(area, "y")
-  const readOn = (): void => area.current?.scrollBy({ top: area.current.clientHeight - 60 })
+  const edge = useRef<HTMLDivElement>(null)
+  const readOn = (): void => {
+    const shownPixels = edge.current?.offsetTop ?? 0
+    area.current?.scrollBy({ top: Math.max(shownPixels - 60, shownPixels * 0.6) })
+  }
   return (
     <div className="relative flex min-h-0 flex-col" data-has-more={after || undefined}>
       <div
@@ -21,7 +25,10 @@ export function ReadingArea({ children }: { readonly children: ReactNode }): Rea
         {children}
       </div>
       {after && (
-        <div className="absolute inset-x-0 bottom-0 flex h-px items-start justify-end bg-line pr-(--gutter)">
+        <div
+          ref={edge}
+          className="absolute inset-x-0 bottom-[var(--pinned-height,0px)] flex h-px items-start justify-end bg-line pr-(--gutter)"
+        >
           <button
             type="button"
             // The arrow keys scroll the text itself.

@@ -45,6 +45,12 @@ test("an outcome gives the editor's room to the diagram", () => {
   expect(layoutOf([task([manifest])], { isFinished: true })).toMatchObject({ editor: undefined, surface: "diagram" })
 })
 
+test("a phone shows what a command did to the site that its step watches", () => {
+  const watching = { ...task([command]), browser: { url: ["shop"], autoRefresh: true } }
+  expect(layoutOf([watching], { isFinished: true }).surface).toBe("diagram")
+  expect(layoutOf([task([command])], { isFinished: true }).surface).toBe("terminal")
+})
+
 test("for a screen reader, the editor stays in the text", () => {
   expect(layoutOf([task([manifest])], { editsInText: true })).toMatchObject({ editor: undefined, edited: [] })
 })

@@ -53,7 +53,11 @@ export function stepLayout(lesson: Pick<Lesson, "steps">, place: StepPlace): Ste
   if (!place.isFinished) return layout
   // An outcome is about the cluster, so the diagram gets the editor's room.
   const results = stepsAt(lesson, place.part.results)
-  const showsDiagram = layout.editor !== undefined || results.some(({ diagram }) => diagram?.callouts !== undefined)
+  const watchesSite = stepsAt(lesson, [...place.part.text, ...place.part.tasks]).some(
+    ({ browser }) => browser?.autoRefresh,
+  )
+  const showsDiagram =
+    layout.editor !== undefined || watchesSite || results.some(({ diagram }) => diagram?.callouts !== undefined)
   return {
     ...layout,
     editor: undefined,
