@@ -18,7 +18,11 @@ export function BrowserPane(): ReactNode {
   const tab = useWorld(({ browser }) => browser)
   const { page, visits, autoRefresh } = tab
   return (
-    <section aria-label={t("dock>browser")} className="flex h-full flex-col" data-testid="browser">
+    <section
+      aria-label={t("dock>browser")}
+      className="flex h-full flex-col [container:browser/size]"
+      data-testid="browser"
+    >
       <AddressBar tab={tab} />
       <TimeNotice isWaiting={tab.loading !== undefined} />
       <div className="flex min-h-0 flex-1 flex-col" aria-busy={tab.loading !== undefined}>

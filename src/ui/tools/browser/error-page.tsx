@@ -38,8 +38,13 @@ export function ErrorPage({ url, error }: { readonly url: string; readonly error
   const isCertificate = errorCodes[error].startsWith("ERR_CERT_")
   const Icon = isCertificate ? ShieldAlert : Unplug
   return (
-    <div className="overflow-y-auto px-6 py-5 break-words" data-testid="browser-error">
-      <Icon size={30} strokeWidth={1.5} aria-hidden="true" className={isCertificate ? "text-failed" : "text-muted"} />
+    <div className="overflow-y-auto px-6 py-5 break-words low-browser:py-0" data-testid="browser-error">
+      <Icon
+        size={30}
+        strokeWidth={1.5}
+        aria-hidden="true"
+        className={`low-browser:hidden ${isCertificate ? "text-failed" : "text-muted"}`}
+      />
       <h2 className="mt-2 text-[17px] font-medium">{t(isCertificate ? "browser>notPrivate" : "browser>notLoaded")}</h2>
       <p className="mt-1.5">{t(`browser>error>${error}`, { host })}</p>
       {hint && (

@@ -25,7 +25,7 @@ export function BrowserPreview(): ReactNode {
     isWatched && (
       <div
         inert
-        className="hidden h-24 shrink-0 flex-col overflow-hidden border-t border-line [@container(height>370px)]:flex"
+        className="hidden h-18 shrink-0 flex-col overflow-hidden border-t border-line [container:browser/size] [@container(height>370px)]:flex"
       >
         <PagePreview />
       </div>

@@ -18,6 +18,9 @@ function inputFor(base: string, { link, method, form }: FrameNavigation): Browse
   return { type: "browser/open", url: `${url.replace(/\?.*/, "")}?${form}` }
 }
 
+/** A low pane would otherwise show little more than a site's header. */
+const zoomOutIfLow = "<style>@media (max-height: 220px) { html { zoom: 0.75 } }</style>"
+
 /** A response, rendered in the confined frame. */
 export function PageView({ page }: { readonly page: Page }): ReactNode {
   const t = useText()
@@ -29,7 +32,7 @@ export function PageView({ page }: { readonly page: Page }): ReactNode {
   // An unchanged page is not shown again, so that a refresh keeps what was typed into its form.
   useEffect(() => {
     if (frameLoads === 0) return
-    frame.current?.contentWindow?.postMessage({ html, keepScroll: shownUrl.current === url }, "*")
+    frame.current?.contentWindow?.postMessage({ html: html + zoomOutIfLow, keepScroll: shownUrl.current === url }, "*")
     shownUrl.current = url
   }, [html, url, frameLoads])
   useEffect(() => {

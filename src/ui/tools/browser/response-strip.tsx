@@ -64,7 +64,9 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
     <div className="max-h-2/5 shrink-0 overflow-y-auto border-t border-line bg-surface px-3 py-1.5 text-small">
-      <p className="mb-0.5 font-medium compact:hidden">{t(held ? "browser>visitsOfStep" : "browser>visits")}</p>
+      <p className="mb-0.5 font-medium compact:hidden low-browser:sr-only">
+        {t(held ? "browser>visitsOfStep" : "browser>visits")}
+      </p>
       <ul aria-label={t("browser>responses")} data-testid="browser-responses">
         {lanes.map(([lane, own]) => {
           const first = own[0] as Visit
