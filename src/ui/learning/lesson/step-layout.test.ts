@@ -27,6 +27,8 @@ test.each([
   ["a question after a command", [task([command]), question], "diagram", true],
   ["a question about a manifest", [example, question], "diagram", false],
   ["a task without code", [task()], "terminal", true],
+  ["one click", [{ type: "spotlight", blocks: [], wish: {} }, task()], "diagram", false],
+  ["a click and a command", [{ type: "spotlight", blocks: [], wish: {} }, task([], [command])], "terminal", true],
   ["a manifest", [task([manifest], [command])], "task-editor", false],
   ["a manifest and a command", [task([manifest, command])], "task-editor", true],
   ["an object that must be investigated", [{ ...task([], [command, manifest]), edit: {} }], "task-editor", true],

@@ -76,7 +76,8 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
   const steps = stepsAt(lesson, [...part.text, ...part.tasks])
   const hints = steps.flatMap((step) => ("hints" in step ? step.hints.flat() : []))
   const links = linksIn(steps)
-  const isOneClick = steps.some((step) => step.type === "spotlight" && step.wish !== undefined)
+  const isOneClick =
+    steps.some((step) => step.type === "spotlight" && step.wish !== undefined) && codeIn(hints).length === 0
   const isTask = steps.some(({ type }) => type === "check" || type === "read") && !isOneClick
 
   // Beside a task that has an editor of its own, a manifest in the text is an example to read.
