@@ -88,6 +88,8 @@ export class DifferenceSearch {
   ): Sliced<boolean> {
     const name = JSON.stringify([goals, key])
     if (!this.#verdicts.has(name) && this.#setup.budget.events > 0) {
+      // A short trial may end before its first slice does.
+      yield
       const copy = this.#setup.copyOf(from)
       yield* act(copy)
       this.#verdicts.set(name, yield* copy.passes(goals))

@@ -1,5 +1,4 @@
 // Runs a copy of the cluster ahead, to tell a right answer that needs time from a wrong one.
-import { runSlices } from "../../../core/base/slices.ts"
 import { micros, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
@@ -26,6 +25,7 @@ export type Forecast =
 
 /** A busy cluster is not followed to the horizon. */
 const eventsMax = 100_000
+const eventsPerSlice = 200
 const eventsPerCheck = 2_000
 const checkPeriod = seconds(5)
 
@@ -41,14 +41,14 @@ export async function forecast(
 ): Promise<Forecast | undefined> {
   if (kernel.setup.owns) return undefined
   // The learner's latest input may still be pending.
-  const copy = ClusterCopy.of(kernel, { keeps: () => true, budget: { events: eventsMax } })
+  const copy = ClusterCopy.of(kernel, { keeps: () => true, budget: { events: eventsMax }, eventsPerSlice })
   keepTestCopies(copy.kernel)
   const start = copy.now
   const wasTested = latestTest(copy.kernel, goal) !== undefined
   let retest: TestRecord | undefined
   let tested: Kernel | undefined
   while (copy.now < start + horizon && !copy.isBudgetSpent) {
-    runSlices(copy.wait({ until: micros(copy.now + checkPeriod - 1), eventsMax: eventsPerCheck }))
+    for (const _ of copy.wait({ until: micros(copy.now + checkPeriod - 1), eventsMax: eventsPerCheck })) await pause()
     const state = runnerStateIn(copy.kernel)?.runState?.goals.get(goal)?.state
     const test = latestTest(copy.kernel, goal)
     if (state === "passed" || test?.result?.passed || (test && !wasTested)) return { progressesAt: copy.now }

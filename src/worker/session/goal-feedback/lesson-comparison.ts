@@ -31,6 +31,8 @@ export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Sl
   if (solution.length === 0) return undefined
   const budget: Budget = { events: eventsMax }
   const model = new LessonTrial(work.opening, budget, solutionTimeout)
+  // What a task asks for in a machine's menu is not among its commands.
+  yield* model.replay(work.inputs.filter(({ body }) => /^(host|process)\//.test(body.type)))
   for (const command of solution) {
     yield* model.run([command])
     yield* model.wait(commandPause)

@@ -11,7 +11,7 @@ import { servedUnder } from "../../../world/cluster/observe.ts"
 import type { RunnerState, RunState } from "../../../world/scenarios/run-state.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
 
-const eventsPerSlice = 2_000
+const eventsPerSlice = 200
 const stride = millis(500)
 const commandTimeout = minutes(2)
 /** In a replay, the learner's pauses are cut to this. */
