@@ -12,6 +12,7 @@ export const reviewLines = {
     "The API server on {{host}} has not been restarted since {{path}} changed, and reads that file only when it starts. Restarting the kubelet or deleting the mirror Pod does not restart it.",
   "review/not-reloaded":
     "systemd on {{host}} still uses the old version of {{path}}. Run systemctl daemon-reload before you restart the service.",
+  "review/no-manifest": "{{path}} on {{host}} is not a Pod's manifest. Its content is {{content}}.",
   "review/bad-manifest": "The kubelet on {{host}} rejects {{path}}: {{error}}",
   "review/unwatched":
     "The kubelet on {{host}} does not read {{path}}. It runs the manifests in {{folder}}, its staticPodPath.",

@@ -200,6 +200,7 @@ export const whyMessages = {
     required: "`{{field}}` is missing.",
     invalid: "`{{field}}` is not valid.",
     field: "`{{field}}` is not valid: {{reason}}.",
+    unsupported: "`{{field}}` cannot be {{given}}. It must be one of {{choices}}.",
     immutable: "This change to `{{field}}` is not allowed once the object exists.",
     notFound: "`{{field}}` refers to {{given}}, which is not defined.",
     duplicate: "Two items have the same `{{field}}`.",

@@ -103,11 +103,21 @@ function valuesIn(value: Json | undefined, path = ""): readonly (readonly [path:
   return [[path, value], ...inner]
 }
 
-/** The path of the first malformed quantity. Kubernetes' message does not name the field. */
-const badQuantityIn = (document: Json): string | undefined =>
-  valuesIn(document).find(
-    ([path, value]) => typeof value === "string" && quantityField.test(path) && !quantity.test(value),
-  )?.[0]
+/** For the first malformed quantity. Kubernetes' message does not name the field. */
+function quantityHint(document: Json): FieldHint {
+  const [path = "", value] =
+    valuesIn(document).find(
+      ([at, each]) => typeof each === "string" && quantityField.test(at) && !quantity.test(each),
+    ) ?? []
+  const example = "a number and a suffix, such as `250m`, `128Mi` or `1Gi`"
+  if (typeof value !== "string") return { path, text: `Write each quantity as ${example}.` }
+  const [parent, field = ""] = path.split(".").slice(-2)
+  const isResource = /^\d/.test(value) || /^(cpu|memory|storage|sizeLimit)$/.test(field)
+  const text = isResource
+    ? `\`${value}\` is not a quantity. Write ${example}.`
+    : `\`${field}\` stands under \`${parent}\`, which holds only quantities. Move it or remove it.`
+  return { path, text }
+}
 
 /** The exact path of the value that a type error of Go is about. Go leaves out list indexes and the keys of maps. */
 function mistypedIn(document: Json, goPath: string, goType: string): string {
@@ -126,20 +136,22 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   const field = `\`${path.split(".").at(-1)}\``
   const mistyped = mistypedIn(document, path, found ?? "")
   const about = (text: string): FieldHint => ({ path: mistyped, text })
-  const quoted = (at: string | undefined): string => {
-    const value = valuesIn(document).find(([each]) => each === at)?.[1]
-    return value === undefined || typeof value === "object" ? "This value" : `\`${value}\``
-  }
+  const given = valuesIn(document).find(([each]) => each === mistyped)?.[1]
   if (found && found !== "array" && type.startsWith("[]"))
     return about(`${field} is a list. Start each of its items with a dash and a space.`)
   if (found === "array") return about(`${field} is not a list. Remove the dash from the lines under it.`)
   if (found === "number" && type === "string" && /name$/i.test(path))
     return about(`${field} takes a name, not a number.`)
   if ((found === "number" || found === "bool") && type === "string")
-    return about(`${quoted(mistyped)} must be a string here. Put it in quotes.`)
+    return about(
+      `${given === undefined ? field : `\`${JSON.stringify(given)}\``} must be a string here. Put it in quotes.`,
+    )
   if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
   if (found === "string" && /^(v\d|map)/.test(type))
     return about(`${field} needs \`key: value\` lines under it, with a space after each colon.`)
+  const [, custom] = /(\S+) in body must be of type string: "(integer|number|boolean)"/.exec(message) ?? []
+  if (custom && /(port|name)$/i.test(custom))
+    return { path: custom, text: `\`${custom.split(".").at(-1)}\` takes a name here, not a number.` }
   if (generatesSelector(document) && /`selector`|must be '[\da-f-]{36}'/.test(message))
     return {
       path: "spec.selector",
@@ -147,11 +159,7 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
     }
   if (message.includes("`selector` does not match template `labels`"))
     return { path: "spec.selector", text: "Every label in `spec.selector` must also be in the Pod template's labels." }
-  if (message.includes("quantities must match"))
-    return {
-      path: badQuantityIn(document) ?? "",
-      text: `${quoted(badQuantityIn(document))} is not a quantity. Write a number and a suffix, such as \`250m\`, \`128Mi\` or \`1Gi\`.`,
-    }
+  if (message.includes("quantities must match")) return quantityHint(document)
   if (found === "object" && type === "string")
     return about(`${field} holds plain values, but has a \`key: value\` pair nested in it.`)
   if (found === "string" && type === "bool") return about(`${field} must be \`true\` or \`false\`, without quotes.`)

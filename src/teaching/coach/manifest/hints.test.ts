@@ -44,6 +44,8 @@ test.each([
   ["dnsPolicy: Default", "priorityClassName: 1000", "takes a name, not a number"],
   ["labels:", "labels: {}", "Line 9 ends in empty brackets"],
   ["image: nginx", "image: nginx: 1.27", "Line 14 has a space between"],
+  ["image: nginx", "resources: {limits: {memory: 5GB}}", "`5GB` is not a quantity."],
+  ["image: nginx", "resources: {limits: {image: nginx}}", "`image` stands under `limits`"],
   ["replicas", "colour", "`spec` has no field `colour`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],

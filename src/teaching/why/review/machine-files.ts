@@ -16,6 +16,7 @@ import { reason } from "../not/diagnosis.ts"
 import { valuesNamed } from "./work.ts"
 import { policyProblems } from "./policy-files.ts"
 import { bootSettingProblems } from "./boot-settings.ts"
+import { code } from "../../../world/scenarios/findings/wording.ts"
 
 interface Edit {
   readonly host: Host
@@ -121,13 +122,17 @@ function notReloaded(edit: Edit): readonly Reason[] {
 
 function manifestProblems(edit: Edit): readonly Reason[] {
   const { host, path } = edit
+  const folder = watchedFolder(diskReaderOf(host))
+  const isWatched = path.replace(/\/[^./][^/]*$/, "") === folder
+  const content = host.disk.view.get(path)
+  if (isWatched && typeof content === "string" && !/kind/i.test(content))
+    return [remark("review/no-manifest", edit, { content: code(content) })]
   const error = host.disk.view.get(exitErrorKey(path)) as ExitError | undefined
   if (error)
     return [remark("review/bad-manifest", edit, { error: error.message.replace(`${path}: `, "").slice(0, errorMax) })]
   const pod = podIn(host, path)
   if (!pod) return []
-  const folder = watchedFolder(diskReaderOf(host))
-  if (path.replace(/\/[^./][^/]*$/, "") !== folder) {
+  if (!isWatched) {
     const isBackup = staticPodsOn(host).some((each) => nameOf(each) === nameOf(pod))
     const hasOriginal = host.disk.view.get(`${folder}/${nameOf(pod)}.yaml`) !== undefined
     const context = textAt(pod, "metadata", "namespace") === "kube-system" ? "system" : ""

@@ -34,6 +34,7 @@ test.each([
     "",
     "has `/log/a.log` in place of `/logs/a.log`",
   ],
+  [{ image: `a:sha256:${"3".repeat(64)}` }, { image: `a@sha256:${"3".repeat(64)}` }, "", "in place of `…a@sha256:…`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "list", "lacks `list`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "", "Something is missing from `verbs`"],
   [

@@ -19,8 +19,9 @@ export interface Slip {
   readonly hasCorrection: boolean
 }
 
-/** A longer difference is more than one mistake. */
+/** A longer difference is not quoted. */
 const quoteMax = 60
+const contextLength = 8
 
 const pointer = (key: string, about: Reason["about"], ...terms: readonly string[]): Slip => ({
   reason: reason(`slip/${key}`, about, ""),
@@ -53,10 +54,20 @@ function isKnown(meant: string, own: string, text: string): boolean {
 
 const digitsOf = (word: string): string => word.replaceAll(/\D/g, "")
 
+/** The one that says most. */
+const best = (slips: readonly (Slip | undefined)[]): Slip | undefined =>
+  slips.find((slip) => slip?.hasCorrection) ?? slips.find(Boolean)
+
 function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | undefined {
-  const first = changes.find(({ own }) => own !== "") ?? changes[0]
+  const typed = changes.filter(({ own }) => own !== "")
+  const first = typed[0] ?? changes[0]
   if (!first) return undefined
-  const { head, flag, own } = first
+  const { head, flag } = first
+  // `pod NAME` can stand in place of one argument, such as `pod/NAME`.
+  const next = typed.find(
+    ({ source, start, model }) => source === first.source && start === first.end + 1 && model === "",
+  )
+  const own = next ? `${first.own} ${next.own}` : first.own
   // One flag may stand in place of another.
   const model = first.model || (changes.find((each) => each.own === "" && each.source === first.source)?.model ?? "")
   if (head === ">") return correction("other-file", { value: code(own), meant: code(model) })
@@ -73,6 +84,8 @@ function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | u
     code(flag.startsWith("--") && !own.startsWith("-") ? `${flag} ${word}` : word)
   const value = withFlag(own)
   if (model === "") return correction("extra-argument", { command, value }, own)
+  // The field that it sets shows what a substitution stands for.
+  if (!canTell && /.\$\(/.test(model)) return undefined
   return canTell
     ? correction("other-argument", { command, value, meant: withFlag(model) })
     : pointer("argument", { command, value }, own)
@@ -100,13 +113,16 @@ function ofChanges(changes: readonly Change[], subjects: readonly Subject[], tex
   const [own, another] = changes.filter((change) => !isUntouched(change))
   const needed = changes.find(isUntouched)
   if (needed) return ofOtherEdit(needed, subjects, text) ?? (own && !isExtra(own) ? ofEdit(own, text) : undefined)
-  // One of several differences can be a valid choice, which is needed only to make room for the solution's other parts.
-  if (another)
-    return changes
-      .filter((change) => !isMissing(change) && !isExtra(change))
-      .map((change) => ofEdit(change, text))
-      .find((slip) => slip?.hasCorrection)
+  if (another) return ofSeveral(changes, text)
   return own && ofEdit(own, text)
+}
+
+/** One of several differences can be a valid choice, which is needed only to make room for the solution's other parts. */
+function ofSeveral(changes: readonly Change[], text: string): Slip | undefined {
+  const replaced = changes.some(isMissing) ? changes.find((change) => isExtra(change) && !isWhole(change)) : undefined
+  if (replaced) return ofWrongValue(replaced)
+  const written = changes.filter((change) => !isMissing(change) && !isExtra(change))
+  return best((changes.every(isMissing) ? changes : written).map((change) => ofEdit(change, text)))
 }
 
 /** The learner has changed something else than the task needs. */
@@ -138,7 +154,7 @@ function ofEdit(change: Change, text: string): Slip | undefined {
   const isPart = unit !== "field" || typed !== plainText(own)
   if (typed === "" && meant !== "") return ofMissingPart(place, meant, text)
   if (typed !== "" && meant === "") return pointer("extra", { place, value: code(typed) }, typed)
-  if (typed.length > quoteMax) return pointer("somewhere", { place })
+  if (typed.length > quoteMax) return ofLongValue(place, typed, meant)
   if (isPart && typed !== "")
     return isKnown(meant, typed, text)
       ? correction("other-part", { place, value: code(typed), meant: code(meant) })
@@ -146,6 +162,21 @@ function ofEdit(change: Change, text: string): Slip | undefined {
   const about = { place, value: shown(change, own), meant: shown(change, model) }
   if (!isKnown(about.meant, about.value, text)) return ofWrongValue(change)
   return correction("other-value", about, ...(isNear(typed, meant) ? [] : [typed]))
+}
+
+/** One wrong character is shown with its surroundings. */
+function ofLongValue(place: string, typed: string, meant: string): Slip {
+  const at = typed.split("").findIndex((character, i) => character !== meant[i])
+  const isOneCharacter = [
+    [1, 1],
+    [1, 0],
+    [0, 1],
+  ].some(([a = 0, b = 0]) => typed.slice(at + a) === meant.slice(at + b))
+  const around = (value: string): string =>
+    code(`…${value.slice(Math.max(0, at - contextLength), at + contextLength)}…`)
+  return isOneCharacter && /\D/.test(typed[at] ?? "")
+    ? correction("other-part", { place, value: around(typed), meant: around(meant) })
+    : pointer("somewhere", { place })
 }
 
 const ofWrongValue = (change: Change): Slip =>
@@ -173,9 +204,14 @@ const briefPlaceOf = (change: Change): string =>
     .replace(/^`(\w+\.)*spec\./, "`")
     .replace(/\[[^\]]*\](?=\.(name|key|type)`)/, "")
 
-/** If both fields are of the same thing, it is not named. */
+/** If both fields are of the same thing, only the ends of their paths are named. */
 function twoPlaces(other: string, place: string): Reason["about"] {
-  const owner = / of .*/
-  const isSameOwner = owner.exec(other)?.[0] === owner.exec(place)?.[0]
-  return isSameOwner ? { other: other.replace(owner, ""), place: place.replace(owner, "") } : { other, place }
+  const fieldOfOwner = /^`([^`]+)` of (.*)/
+  const [, ours = "", owner] = fieldOfOwner.exec(other) ?? []
+  const [, theirs = "", sameOwner] = fieldOfOwner.exec(place) ?? []
+  if (owner === undefined || owner !== sameOwner) return { other, place }
+  const parents = [...ours.matchAll(/\.(?![^[]*\])/g)].map(({ index }) => ours.slice(0, index + 1))
+  // The innermost parent that they share stays.
+  const start = parents.filter((parent) => theirs.startsWith(parent)).at(-2)?.length ?? 0
+  return { other: code(ours.slice(start)), place: code(theirs.slice(start)) }
 }

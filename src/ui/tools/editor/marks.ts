@@ -91,7 +91,9 @@ export function withCorrections(marks: readonly Mark[], { corrections = [] }: Ch
 /** The error to correct first. One that has advice is often the cause of the others. */
 export function leadingError(marks: readonly Mark[]): Mark | undefined {
   const errors = marks.filter(({ severity, fix }) => severity === "error" || fix)
-  return errors.find(({ hint }) => hint) ?? errors[0]
+  // The API server adds this to the errors of a custom resource.
+  const isRemark = ({ message }: Mark): boolean => message.includes("some validation rules were not checked")
+  return errors.find(({ hint }) => hint) ?? errors.find((mark) => !isRemark(mark)) ?? errors[0]
 }
 
 /**

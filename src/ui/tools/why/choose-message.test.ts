@@ -51,6 +51,15 @@ test("raw output is never the message", () => {
 })
 
 test.each([
+  ["spec.backendRefs[0]: Invalid value: Must have port for Service reference", "not valid: Must have port"],
+  [
+    'spec.from: Unsupported value: "a": supported values: "All", "Same"',
+    'cannot be "a". It must be one of "All", "Same".',
+  ],
+  [
+    'spec.port: Invalid value: "integer": spec.port in body must be of type string: "integer"',
+    "`port` is not valid: must be of type string.",
+  ],
   ["spec.containers[1].image: Required value", "`image` is missing."],
   ['spec.containers[0].volumeMounts[0].name: Not found: "log"', '`name` refers to "log", which is not defined.'],
   ["spec.ports[0].port: Invalid value: 0: must be between 1 and 65535", "`port` is not valid: must be between 1"],

@@ -17,9 +17,12 @@ export function plainError(t: Text, error: string): string | undefined {
     const reason = error.trim().replace(prefixes, "").replace(/\.$/, "")
     return isReadable(reason) && !reason.includes("\n") ? t("why>error>other", { reason }) : undefined
   }
-  const hasValue = problem !== "Required value" && problem !== "Forbidden"
+  // A rule about a whole object quotes no value.
+  const hasValue = problem !== "Required value" && problem !== "Forbidden" && !/^\w+ /.test(rest)
   const [, given = "", detail = ""] = hasValue ? (value.exec(rest) ?? []) : ["", "", rest]
-  const reason = detail.replace(/ \((e\.g\.|regex).*|\.$/, "")
+  const reason = detail.replaceAll(/^\S+ in body |(?<=of type \w+): .*| \((e\.g\.|regex).*| \* .*|\.$/g, "")
+  const choices = /^supported values: (.*)/.exec(reason)?.[1]
+  if (choices) return t("why>error>unsupported", { field, given, choices })
   if (/immutable|may not change/.test(detail)) return t("why>error>immutable", { field })
   if (problem === "Not found") return t("why>error>notFound", { field, given })
   if (problem === "Duplicate value") return t("why>error>duplicate", { field })
