@@ -127,3 +127,12 @@ test("a command that is typed on the lesson's text reaches the terminal whole", 
   await page.keyboard.type("docker ps\n")
   await terminal.waitForOutput(/CONTAINER ID/)
 })
+
+for (const command of ["kubectl version", "echo Client Version"])
+  test(`typing "${command}" opens a terminal that the step has closed @slow`, async ({ page }) => {
+    await page.goto("/?lesson=start")
+    await page.getByTestId("current-step").focus()
+    await expect(page.getByTestId("terminal")).toBeHidden()
+    await page.keyboard.type(`${command}\n`)
+    await new Terminal(page).waitForOutput(/^Client Version/m)
+  })

@@ -10,9 +10,9 @@ class TypedAhead {
   #end = 0
 
   /** Starts buffering. The field calls {@link take} once it is ready. */
-  begin(): void {
+  begin(alreadyTyped = ""): void {
     if (this.#text !== undefined) return
-    this.#text = ""
+    this.#text = alreadyTyped
     addEventListener("keydown", this.#onKeyDown, true)
     addEventListener("pointerdown", this.#stop, true)
     this.#end = window.setTimeout(this.#stop, timeoutMillis)

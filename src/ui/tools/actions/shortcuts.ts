@@ -2,6 +2,8 @@ import { offeredActions, pageActions } from "./page-actions.ts"
 import { settings } from "../../view-state/settings.ts"
 import { currentScreen } from "../../navigation/navigate.ts"
 import { hidesCluster } from "../../navigation/screen.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { typedAhead } from "../../platform/typed-ahead.ts"
 
 const keyConsumers =
   "[role=dialog], [role=menu], [role=textbox], input:not([type=range]), textarea, select, [contenteditable=true]"
@@ -19,12 +21,15 @@ export function listenForShortcuts(): void {
   addEventListener("keydown", (event) => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || (event.repeat && event.key === " "))
       return
-    // The key is then typed where the focus has gone.
-    const terminal = isClusterHidden() || !beginsCommand(event) ? undefined : terminalInput()
-    if (terminal) return terminal.focus()
-    if (event.key === pageActions.terminal.key && beginsCommand(event) && !isClusterHidden()) {
-      event.preventDefault()
-      return pageActions.terminal.run()
+    if (!isClusterHidden() && beginsCommand(event)) {
+      const terminal = terminalInput()
+      // The key is then typed where the focus has gone.
+      if (terminal) return terminal.focus()
+      if (opensTerminal(event)) {
+        event.preventDefault()
+        typedAhead.begin(event.key)
+        return pageActions.terminal.run()
+      }
     }
     const found = actions.find((action) => action.key === event.key.toLowerCase())
     if (!found || isClusterHidden() || !isFree(event)) return
@@ -56,13 +61,21 @@ function isFree({ key, target }: KeyboardEvent): boolean {
   if (element.closest(keyConsumers)) return false
   if (key === "Escape") return true
   if (!settings.getState().singleKeys) return false
-  // Someone who types while reading a task means the terminal, and would set off a shortcut with every letter.
-  const isReading =
-    element === document.body
-      ? settings.getState().arrangement !== "sandbox"
-      : element.closest("[data-pane=task]") !== null
-  if (isReading) return key === "?"
+  if (isReading(element)) return key === "?"
   return key !== " " || element.matches("[data-card]") || !element.closest("button, a, summary, [role=tab], input")
+}
+
+/** Someone who types while reading a task means the terminal, and would set off a shortcut with every letter. */
+const isReading = (focused: Element): boolean =>
+  focused === document.body
+    ? settings.getState().arrangement !== "sandbox"
+    : focused.closest("[data-pane=task]") !== null
+
+/** Whether the first letter of a command opens a terminal that is closed. */
+function opensTerminal({ key, target }: KeyboardEvent): boolean {
+  if (!(target instanceof Element && isReading(target))) return false
+  // Other letters may be meant for the screen reader, or for an embed's host page.
+  return key === pageActions.terminal.key || !(settings.getState().screenReader || isEmbedded)
 }
 
 let lastClicked: EventTarget | null = null
