@@ -1,8 +1,13 @@
 import { reportUnlessDownload } from "../../platform/page-errors.ts"
 import { indentAfter } from "./indent-paste.ts"
 
-/** Until the schemas have loaded, only the line above decides. */
-let indentOf = (before: string, _after: string): number => indentAfter(before.split("\n").at(-1) ?? "").length
+/** Until the schemas have loaded, only the lines above and below decide. */
+let indentOf = (before: string, after: string): number => {
+  const line = before.split("\n").at(-1) ?? ""
+  const dashColumn = /^\s*\n( *)- /.exec(after)?.[1]?.length ?? -1
+  const isKeyOfList = line.trimEnd().endsWith(":") && dashColumn >= line.search(/[^ -]/)
+  return isKeyOfList ? dashColumn : indentAfter(line).length
+}
 
 export function loadIndentation(): void {
   void import("../../../teaching/coach/manifest/new-line.ts").then(({ indentOfNewLine }) => {
