@@ -75,6 +75,26 @@ test("a manifest in a lesson is read, edited and applied (needs Orca)", async ({
   await orca.expectSpeech(/configured/, /Task completed/)
 })
 
+test("a list gets a new entry, and each mistake is spoken once (needs Orca)", async ({ reader: { orca, open } }) => {
+  const page = await open("/?lesson=config")
+  await orca.expectSpeech(/Create a ConfigMap with one key/)
+  await enter(orca, page, "kubectl craete configmap shop")
+  await orca.expectSpeech(/has no command craete/)
+  await enter(orca, page, "kubectl create configmap shop --from-literal=banner='Summer sale'")
+  await orca.expectSpeech(/Task completed/)
+  await page.getByRole("button", { name: "Continue" }).press("Enter")
+  await orca.expectSpeech(/Add this entry/)
+  orca.press("Tab", "Tab")
+  await orca.expectSpeech(/Manifest or file contents.*name( colon|:) web/, /Indent 6/)
+  orca.press("Down", "Down", "End")
+  orca.type("\n- name: BANNER\nvalueFrom:\nconfigMapKeyRef: {name: shop, key: banner")
+  orca.press("ctrl+Return")
+  await orca.expectSpeech(/Line \d+/)
+  orca.press("braceright", "ctrl+Return")
+  await orca.expectSpeech(/patched/, /Task completed/)
+  for (const message of [/has no command/g, /Line \d+/g]) expect(orca.spoken().join(" ").match(message)).toHaveLength(1)
+})
+
 test("an incident's graph tells when the errors began (needs Orca)", async ({ reader: { orca, open } }) => {
   const page = await open("/?scenario=incident-b2-48213")
   const graph = page.getByRole("slider", { name: "Errors" })

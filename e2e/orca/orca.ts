@@ -64,15 +64,18 @@ export class Orca {
     execFileSync("xdotool", ["type", "--delay", "60", "--", text], { env: this.#env })
   }
 
+  /** Everything that Orca has said. */
+  spoken(): readonly string[] {
+    return readFileSync(this.#utterances, "utf8")
+      .split("\n")
+      .flatMap((line) => /^SPEECH OUTPUT: '(.*?)'\s*(voice=|[[{]|None|$)/.exec(line)?.[1] ?? [])
+  }
+
   /** Waits for these texts, in any order, in what Orca has said since the last call. */
   async expectSpeech(...patterns: readonly RegExp[]): Promise<void> {
-    const spoken = (): readonly string[] =>
-      readFileSync(this.#utterances, "utf8")
-        .split("\n")
-        .flatMap((line) => /^SPEECH OUTPUT: '(.*?)'\s*(voice=|[[{]|None|$)/.exec(line)?.[1] ?? [])
     for (const pattern of patterns)
-      await expect.poll(() => spoken().slice(this.#checkedCount).join(" "), { timeout: 60_000 }).toMatch(pattern)
-    this.#checkedCount = spoken().length
+      await expect.poll(() => this.spoken().slice(this.#checkedCount).join(" "), { timeout: 60_000 }).toMatch(pattern)
+    this.#checkedCount = this.spoken().length
   }
 
   async stop(): Promise<void> {

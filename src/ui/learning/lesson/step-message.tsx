@@ -51,13 +51,15 @@ export function StepMessage({ ofGoal, children }: Props): ReactNode {
   const verdict = chooseMessage(ofGoal ?? [])?.shown
   useFailedCheck(verdict && verdict.source !== "waiting" ? verdict.text : "")
   if (!choice) return null
+  // After a refusal, every half-typed line changes the message. A screen reader should not speak each of those.
+  const isUnfinished = choice.shown === ofDraft && work === "edited" && mark?.fix?.type !== "move"
   return (
     <TaskMessageSlot.Content needsPlace>
       <output
         key={source}
         ref={showTaskAbove}
         className={`block ${noteClasses} compact:py-1 ${source === "waiting" ? "border-l-line-strong!" : ""}`}
-        data-feedback={isOfGoal ? "" : "urgent"}
+        data-feedback={isOfGoal || isUnfinished ? "" : "urgent"}
         data-testid={source === "coach" ? "coach" : "why-not"}
       >
         <MessageView choice={choice}>

@@ -51,7 +51,8 @@ function closeUnused({ hasTerminal }: StepLayout, part: Part, isNewPart: boolean
   if (!draft.getState().task) closeTab("editor")
   if (!isNewPart) return
   const isCommandRunning = Object.values(activities.getState()).some(({ isBusy }) => isBusy)
-  if (isEnding || !(hasTerminal || isCommandRunning)) closePane("dock")
+  // A listener would not notice that the terminal has closed, and would look for it with F6.
+  if (isEnding || !(hasTerminal || isCommandRunning || settings.getState().screenReader)) closePane("dock")
   closePane("drawer")
   setTimelineOpen(false)
 }
