@@ -57,6 +57,9 @@ function repairsOf(line: string): readonly Repair[] {
     [line.replace(/: (\{\}|\[\]) *$/, ":"), "ends in empty brackets, so nothing can follow under it. Remove them."],
     [line.replace(/^([ -]*image: \S+:) +/, "$1"), "has a space between the image's name and its tag. Remove it."],
     [line + quote, "has a quote that is not closed."],
+    ...["}", "]", "}}", "]}", "}]"].map((end): Repair => [line + end, `lacks a closing \`${end}\`.`]),
+    [line.replace(/[}\]] *$/, ""), "ends in a bracket that was not opened."],
+    [line.replace(/(?<=\{.*[^,\s]) +(?=\w+: )/, ", "), "needs a comma between its fields."],
     ...shifts
       .filter((shift) => indent + shift >= 0)
       .map((shift): Repair => [
