@@ -8,6 +8,8 @@ export const slipLines = {
   "slip/incomplete": "Something is missing from {{place}}.",
   "slip/somewhere": "The mistake is in {{place}}.",
   "slip/other-file": "You wrote to {{value}} in place of {{meant}}.",
+  "slip/file": "You wrote to {{value}}, but this task needs another file.",
+  "slip/other-flag": "You ran {{command}} with {{value}}, and without {{meant}}.",
   "slip/unset": "{{place}} is not set, and this task needs it.",
   "slip/extra": "{{place}} has {{value}}, and the task passes without that.",
   "slip/extra-object": "You created {{place}}, and the task passes without it.",

@@ -82,10 +82,9 @@ export function latestAttempt<T extends Pick<Input, "body">>(
 ): T | undefined {
   const index = inputs.findLastIndex(isChange)
   // The editor saves a file as the input of a command. Applying it afterwards is an attempt, even with a given command.
-  const savesFile = ({ body }: T): boolean => body.type === "terminal/line" && body.stdin !== undefined
-  return inputs
-    .slice(0, index + 1)
-    .some((input) => (hasAnswered([input]) || savesFile(input)) && !isGiven(input, given))
+  const savesFile = ({ body }: T): boolean =>
+    body.type === "terminal/line" && (body.stdin !== undefined || /^(cat|echo|printf) [^]*?>/m.test(body.line))
+  return inputs.slice(0, index + 1).some((input) => (isChange(input) || savesFile(input)) && !isGiven(input, given))
     ? inputs[index]
     : undefined
 }

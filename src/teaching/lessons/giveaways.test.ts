@@ -21,3 +21,9 @@ test("only a whole value is given away", () => {
   expect(givesAway("Redis listens on 6379.", ["6379"])).toBe(true)
   expect(givesAway("`port` is 63790.", ["6379"])).toBe(false)
 })
+
+test("an ordinary word is given away only as code or in a label", () => {
+  expect(givesAway("Restart the cache.", ["the", "cache"])).toBe(false)
+  expect(givesAway("Its Pods have component=cache.", ["cache"])).toBe(true)
+  expect(givesAway("It should be `cache`.", ["cache"])).toBe(true)
+})

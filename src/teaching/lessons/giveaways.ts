@@ -1,7 +1,7 @@
-// A value of the solution that the learner first reads in a message counts as a hint.
+// A value of the solution that a message gives away counts as a hint.
 import { codeOf } from "./code-blocks.ts"
 import { filledIn } from "./expressions.ts"
-import { givenValues, stepsOfTask, type LessonTask } from "./task-text.ts"
+import { givenCode, proseOf, stepsOfTask, type LessonTask } from "./task-text.ts"
 
 const wordsOf = (text: string): readonly string[] => text.match(/\w(?:[\w.-]*\w)?/g) ?? []
 
@@ -12,7 +12,7 @@ const commandSyntax = /^\S+( [a-z]+){0,2}|\s--?[\w-]+/gm
 
 /** The values in the task's hints that neither its text gives nor the learner has `entered`. */
 export function valuesToFind(task: LessonTask, entered: string): readonly string[] {
-  const known = new Set(wordsOf(`${givenValues(task)} ${entered}`))
+  const known = new Set(wordsOf([proseOf(task), ...givenCode(task), entered].join(" ")))
   const hinted = stepsOfTask(task)
     .slice(-1)
     .flatMap(({ step, values }) =>
@@ -24,5 +24,8 @@ export function valuesToFind(task: LessonTask, entered: string): readonly string
   return [...new Set(hinted)].filter((value) => value.length > 1 && !known.has(value))
 }
 
+/** Code, a label, or a word with a digit or a dot. Any other word may be there by chance. */
+const valueInProse = /`[^`]*`|\S*(?:[\d=]|\w\.\w)\S*/g
+
 export const givesAway = (message: string, values: readonly string[]): boolean =>
-  wordsOf(message).some((word) => values.includes(word))
+  (message.match(valueInProse) ?? []).flatMap(wordsOf).some((word) => values.includes(word))

@@ -33,10 +33,11 @@ export const givenCode = (task: LessonTask): readonly string[] =>
     ),
   )
 
+export const proseOf = (task: LessonTask): string =>
+  stepsOfTask(task)
+    .flatMap(({ step }) => inlinesIn(step.blocks).filter((each) => typeof each === "string"))
+    .join(" ")
+
 /** The values that the task gives: its code, and the numbers in its prose. */
-export function givenValues(task: LessonTask): string {
-  const prose = stepsOfTask(task).flatMap(({ step }) =>
-    inlinesIn(step.blocks).filter((each) => typeof each === "string"),
-  )
-  return [...(prose.join(" ").match(/\b\d[\w.]*/g) ?? []), ...givenCode(task)].join("\n")
-}
+export const givenValues = (task: LessonTask): string =>
+  [...(proseOf(task).match(/\b\d[\w.]*/g) ?? []), ...givenCode(task)].join("\n")

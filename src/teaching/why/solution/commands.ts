@@ -204,7 +204,7 @@ export interface Step {
   readonly commands: readonly ShellCommand[]
   /** Whether the learner has run it, or the same program and subcommand with other arguments. */
   readonly entered: "same" | "similar" | "never"
-  /** A later command of its pipeline, which the learner has left out. */
+  /** A later command of its pipeline, which the learner has left out, with its flags. */
   readonly skipped: string | undefined
 }
 
@@ -234,7 +234,12 @@ export function stepsOf(solution: readonly ShellCommand[], texts: readonly strin
       const entered = isSame ? "same" : similar.length > 0 ? "similar" : "never"
       const skipped = isSame ? later.find((each) => !own.some(({ head }) => head === each.head)) : undefined
       return [
-        { head: call.head, commands, entered, skipped: skipped && [skipped.head, ...valuesOf(skipped)].join(" ") },
+        {
+          head: call.head,
+          commands,
+          entered,
+          skipped: skipped && [skipped.head, ...valuesOf(skipped).filter((value) => value.startsWith("-"))].join(" "),
+        },
       ]
     })
   })

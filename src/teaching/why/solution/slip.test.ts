@@ -35,6 +35,10 @@ test.each([
     "has `/log/a.log` in place of `/logs/a.log`",
   ],
   [{ image: `a:sha256:${"3".repeat(64)}` }, { image: `a@sha256:${"3".repeat(64)}` }, "", "in place of `…a@sha256:…`"],
+  [{ zone: "zone-a" }, { zone: "zone-b" }, "", "is `zone-a`, which does not work"],
+  [{ type: "Egress" }, { type: "Ingress" }, "", "is `Egress`, which does not work"],
+  [{ schedule: "* 2 * * *" }, { schedule: "0 2 * * *" }, "", "is `* 2 * * *`, which does not work"],
+  [{ args: ["sleep 9"] }, { args: ["sleep", "9"] }, "", 'is `["sleep 9"]`, but should be `["sleep","9"]`'],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "list", "lacks `list`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "", "Something is missing from `verbs`"],
   [
@@ -61,7 +65,12 @@ test.each([
   ["kubectl expose pod a --port=80", "kubectl expose pod a --port=80 --target-port=81", "without `--target-port`."],
   ["kubectl expose pod a --port=8080", "kubectl expose pod a --port=80", "with `--port 8080`, which does not work"],
   ["kubectl run tol", "kubectl run tool", "with `tol` in place of `tool`."],
-  ["kubectl logs a > a.txt", "kubectl logs a > a.log", "You wrote to `a.txt` in place of `a.log`."],
+  ["kubectl logs a > a.txt", "kubectl logs a > a.log", "You wrote to `a.txt`, but this task needs another file."],
+  [
+    "kubectl create rolebinding a --user=b",
+    "kubectl create rolebinding a --group=c",
+    "with `--user=b`, and without `--group`.",
+  ],
 ])("names the mistake in %j", (typed, line, sentence) => {
   const changes = [...redirectChanges([typed], [{ line }]), ...argumentChanges([typed], [{ line }])]
   expect(sentenceFor({ type: "arguments", changes })).toContain(sentence)

@@ -47,12 +47,19 @@ const wordsOf = (text: string): readonly string[] =>
 /** Whether the solution's value gives nothing away: the lesson has shown it, or the learner has only misspelt it. */
 function isKnown(meant: string, own: string, text: string): boolean {
   const known = new Set(wordsOf(`${text} ${own}`))
-  const isMisspelt = (word: string): boolean =>
-    /[a-z]{3}/i.test(word) && wordsOf(own).some((typed) => isNear(typed, word) && digitsOf(typed) === digitsOf(word))
+  const isMisspelt = (word: string): boolean => wordsOf(own).some((typed) => isTypo(typed, word))
   return wordsOf(meant).every((word) => known.has(word) || isMisspelt(word))
 }
 
-const digitsOf = (word: string): string => word.replaceAll(/\D/g, "")
+/** What tells `nginx:1.27` from `nginx:1.28`, `zone-a` from `zone-b`, and `Ingress` from `Egress`. */
+const choicesIn = (word: string): string =>
+  word
+    .toLowerCase()
+    .match(/^\W*\w|\d|-\w$/g)
+    ?.join("") ?? ""
+
+const isTypo = (typed: string, meant: string): boolean =>
+  /[a-z]{3}/i.test(meant) && isNear(typed, meant) && choicesIn(typed) === choicesIn(meant)
 
 /** The one that says most. */
 const best = (slips: readonly (Slip | undefined)[]): Slip | undefined =>
@@ -62,17 +69,16 @@ function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | u
   const typed = changes.filter(({ own }) => own !== "")
   const first = typed[0] ?? changes[0]
   if (!first) return undefined
-  const { head, flag } = first
+  const { head, flag, model } = first
   // `pod NAME` can stand in place of one argument, such as `pod/NAME`.
-  const next = typed.find(
-    ({ source, start, model }) => source === first.source && start === first.end + 1 && model === "",
-  )
+  const next = typed.find((each) => each.source === first.source && each.start === first.end + 1 && each.model === "")
   const own = next ? `${first.own} ${next.own}` : first.own
-  // One flag may stand in place of another.
-  const model = first.model || (changes.find((each) => each.own === "" && each.source === first.source)?.model ?? "")
-  if (head === ">") return correction("other-file", { value: code(own), meant: code(model) })
   const command = code(head)
   const canTell = isKnown(model, own, text)
+  if (head === ">")
+    return canTell
+      ? correction("other-file", { value: code(own), meant: code(model) })
+      : pointer("file", { value: code(own) }, own)
   if (own === "" && (canTell || model.startsWith("-")))
     return correction(
       "no-argument",
@@ -83,6 +89,8 @@ function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | u
   const withFlag = (word: string): string =>
     code(flag.startsWith("--") && !own.startsWith("-") ? `${flag} ${word}` : word)
   const value = withFlag(own)
+  const lacking = changes.find((each) => each.own === "" && each.source === first.source && each.model.startsWith("-"))
+  if (model === "" && lacking) return correction("other-flag", { command, value, meant: code(lacking.flag) })
   if (model === "") return correction("extra-argument", { command, value }, own)
   // The field that it sets shows what a substitution stands for.
   if (!canTell && /.\$\(/.test(model)) return undefined
@@ -151,7 +159,10 @@ function ofEdit(change: Change, text: string): Slip | undefined {
   if (isMissing(change)) return ofMissingPart(place, labelOf(model) || flowYaml(model), text)
   if (isExtra(change)) return pointer("extra", { place, value: shown(change, own) }, field)
   const [typed, meant] = differingParts(own, model)
-  const isPart = unit !== "field" || typed !== plainText(own)
+  if (typed === meant)
+    return correction("other-value", { place, value: code(JSON.stringify(own)), meant: code(JSON.stringify(model)) })
+  // A word that the value has twice, such as a star in a schedule, does not say where the mistake is.
+  const isPart = unit !== "field" || (typed !== plainText(own) && ` ${plainText(own)}`.split(` ${typed}`).length <= 2)
   if (typed === "" && meant !== "") return ofMissingPart(place, meant, text)
   if (typed !== "" && meant === "") return pointer("extra", { place, value: code(typed) }, typed)
   if (typed.length > quoteMax) return ofLongValue(place, typed, meant)
@@ -161,7 +172,7 @@ function ofEdit(change: Change, text: string): Slip | undefined {
       : pointer("part", { place, value: code(typed) }, typed)
   const about = { place, value: shown(change, own), meant: shown(change, model) }
   if (!isKnown(about.meant, about.value, text)) return ofWrongValue(change)
-  return correction("other-value", about, ...(isNear(typed, meant) ? [] : [typed]))
+  return correction("other-value", about, ...(isTypo(typed, meant) ? [] : [typed]))
 }
 
 /** One wrong character is shown with its surroundings. */

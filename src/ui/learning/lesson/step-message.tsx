@@ -6,7 +6,7 @@ import { coachStore } from "../../tools/coach/store.ts"
 import { activeDraft } from "../../tools/editor/draft.ts"
 import { QuickFixButton } from "../../tools/editor/quick-fix.tsx"
 import { reveal, scrollToLine } from "../../tools/editor/reveal.ts"
-import { chooseMessage, type Message } from "../../tools/why/choose-message.ts"
+import { chooseMessage, sharedVerdict, type Message } from "../../tools/why/choose-message.ts"
 import { MessageView } from "../../tools/why/message-view.tsx"
 import { useFailedCheck } from "../../view-state/failed-check.ts"
 import { useSettings } from "../../view-state/settings.ts"
@@ -47,9 +47,7 @@ export function StepMessage({ ofGoal, children }: Props): ReactNode {
   useEffect(() => {
     if (lineAtFault !== undefined) scrollToLine(lineAtFault, store)
   }, [lineAtFault, store])
-  // An instructor's board groups students by the goal's message, which is the same however they made the mistake.
-  const verdict = chooseMessage(ofGoal ?? [])?.shown
-  useFailedCheck(verdict && verdict.source !== "waiting" ? verdict.text : "")
+  useFailedCheck(sharedVerdict(ofGoal ?? []))
   if (!choice) return null
   // After a refusal, every half-typed line changes the message. A screen reader should not speak each of those.
   const isUnfinished = choice.shown === ofDraft && work === "edited" && mark?.fix?.type !== "move"

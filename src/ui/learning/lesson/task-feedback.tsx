@@ -1,6 +1,7 @@
 import { Undo2 } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { givesAway } from "../../../teaching/lessons/giveaways.ts"
 import type { LessonState } from "../../../teaching/lessons/lesson-state.ts"
 import { offersRestart } from "../../../teaching/lessons/rewind.ts"
 import { givenCode, goalsBefore } from "../../../teaching/lessons/task-text.ts"
@@ -13,7 +14,7 @@ import { useText } from "../../widgets/text.ts"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
 import { Button } from "../../widgets/button.tsx"
 import { restartStep } from "./runner/step-actions.ts"
-import { chooseMessage, goalMessages, type Message } from "../../tools/why/choose-message.ts"
+import { chooseMessage, goalMessages, sharedVerdict, type Message } from "../../tools/why/choose-message.ts"
 import { MessageView } from "../../tools/why/message-view.tsx"
 import { useFailedCheck } from "../../view-state/failed-check.ts"
 import { noteClasses, StepMessage } from "./step-message.tsx"
@@ -64,7 +65,10 @@ export function TaskFeedback({
     }
     if (stage !== "settled" && !(isAsked && isUnmet && state === "open")) return []
     if (!report) return [{ source: "waiting", text: t("why>goal>checking") }]
-    return [...goalMessages(t, why, report), { source: "fallback", text: isAsked ? t("lesson>check>whyUnknown") : "" }]
+    const ofGoal = goalMessages(t, why, report).map((message) =>
+      givesAway(message.text, report.valuesToFind ?? []) ? { ...message, hintFor: name } : message,
+    )
+    return [...ofGoal, { source: "fallback", text: isAsked ? t("lesson>check>whyUnknown") : "" }]
   }
   const hasTried = stage === "settled" || (stage === "unattempted" && hasActed)
   const restart = state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
@@ -96,7 +100,7 @@ function RequirementMessage({
   readonly children: ReactNode
 }): ReactNode {
   const choice = chooseMessage(ofGoal)
-  useFailedCheck(choice && choice.shown.source !== "waiting" ? choice.shown.text : "")
+  useFailedCheck(sharedVerdict(ofGoal))
   return (
     choice && (
       <Note key={choice.shown.source}>

@@ -30,8 +30,8 @@ let about: CommandReport["phase"] | "past" | undefined
 /** What the coach needs from the open lesson. */
 export interface CoachedLesson {
   readonly report: () => LessonReport | undefined
-  /** Records that the open task was not done without help. */
-  readonly recordHelp: () => void
+  /** Records that a task, by default the open one, was not done without help. */
+  readonly recordHelp: (goal?: string) => void
 }
 
 let lesson: CoachedLesson | undefined
@@ -40,7 +40,7 @@ export function coachLesson(open: CoachedLesson): void {
   lesson = open
 }
 
-export const recordHelp = (): void => lesson?.recordHelp()
+export const recordHelp = (goal?: string): void => lesson?.recordHelp(goal)
 
 async function ask(place: string | undefined, command: CommandReport | undefined): Promise<void> {
   const { policy, booted, failed } = world.getState()

@@ -60,6 +60,7 @@ test.each([
     'spec.port: Invalid value: "integer": spec.port in body must be of type string: "integer"',
     "`port` is not valid: must be of type string.",
   ],
+  ['spec.schedule: Invalid value: "0 2 * *": expected exactly 5 fields, found 4: [0 2 * *]', "[0 2 * *]"],
   ["spec.containers[1].image: Required value", "`image` is missing."],
   ['spec.containers[0].volumeMounts[0].name: Not found: "log"', '`name` refers to "log", which is not defined.'],
   ["spec.ports[0].port: Invalid value: 0: must be between 1 and 65535", "`port` is not valid: must be between 1"],

@@ -5,7 +5,6 @@ import type { Text } from "../../../messages/format.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import { plainError } from "./plain-error.ts"
-import { givesAway } from "../../../teaching/lessons/giveaways.ts"
 
 /** The most specific comes first. */
 const sources = [
@@ -40,8 +39,8 @@ export interface Message {
   readonly text: string
   /** A program's own words, which are never the message itself. */
   readonly output?: string | undefined
-  /** Whether it gives away a value that the learner was to find. */
-  readonly isHint?: boolean
+  /** The goal of which it gives away a value. */
+  readonly hintFor?: string
 }
 
 export interface Choice {
@@ -56,7 +55,8 @@ export function chooseMessage(candidates: readonly Message[]): Choice | undefine
     .toSorted((a, b) => sources.indexOf(a.source) - sources.indexOf(b.source))
   if (!shown) return undefined
   const isOfText = shown.source === "yaml" || shown.source === "unapplied"
-  const adds = ({ source, text }: Message): boolean => text !== shown.text && !["fallback", "waiting"].includes(source)
+  const adds = ({ source, text }: Message): boolean =>
+    !shown.text.includes(text) && !["fallback", "waiting"].includes(source)
   return { shown, others: isOfText ? [] : others.filter(adds) }
 }
 
@@ -72,10 +72,7 @@ export function goalMessages(t: Text, why: string, report: GoalReport | undefine
     { source: "difference", text: causesText(differences) },
     ...causes.map((cause) => messageOf(t, cause)),
   ]
-  const { slip, valuesToFind = [] } = report
-  return (slip ? withSlip(messages, slip) : messages).map((message) =>
-    givesAway(message.text, valuesToFind) ? { ...message, isHint: true } : message,
-  )
+  return report.slip ? [...messages, slipMessage(messages, report.slip)] : messages
 }
 
 /** Prose may write `livenessProbe` as "liveness probe". */
@@ -86,19 +83,21 @@ const spaced = (text: string): string =>
     .trim()} `
 
 /** A slip says where the mistake is, and was tried in a copy. Advice may be about another mistake, but says why. */
-function withSlip(
-  messages: readonly Message[],
+function slipMessage(
+  others: readonly Message[],
   { reason, terms, hasCorrection }: NonNullable<GoalReport["slip"]>,
-): readonly Message[] {
+): Message {
   const text = causesText([reason])
-  const advice = messages.find(({ source }) => source === "advice")
-  const isNamed = terms.some((term) => spaced(advice?.text ?? "").includes(spaced(term)))
-  if (isNamed || messages.some(({ source }) => source === "review")) return [...messages, { source: "finding", text }]
-  if (hasCorrection) return [...messages, { source: "correction", text }]
-  return [
-    ...messages.filter((each) => each !== advice),
-    { source: "slip", text: `${text} ${advice?.text ?? ""}`.trim() },
-  ]
+  const advice = others.find(({ source }) => source === "advice")?.text ?? ""
+  const isNamed = advice !== "" && terms.some((term) => spaced(advice).includes(spaced(term)))
+  if (isNamed || others.some(({ source }) => source === "review")) return { source: "finding", text }
+  return hasCorrection ? { source: "correction", text } : { source: "slip", text: `${text} ${advice}`.trim() }
+}
+
+/** What an instructor's board groups students by. A slip would differ with each student's value. */
+export function sharedVerdict(candidates: readonly Message[]): string {
+  const { shown } = chooseMessage(candidates.filter(({ source }) => source !== "slip" && source !== "correction")) ?? {}
+  return shown && shown.source !== "waiting" ? shown.text : ""
 }
 
 function messageOf(t: Text, cause: Reason): Message {

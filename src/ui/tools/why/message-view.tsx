@@ -39,10 +39,10 @@ export function MessageView({ choice: { shown, others }, children }: Props): Rea
   )
 }
 
-function MessageText({ message: { text, isHint } }: { readonly message: Message }): ReactNode {
+function MessageText({ message: { text, hintFor } }: { readonly message: Message }): ReactNode {
   useEffect(() => {
-    if (isHint) recordHelp()
-  }, [isHint])
+    if (hintFor !== undefined) recordHelp(hintFor)
+  }, [hintFor])
   return <TextWithCode text={text} />
 }
 

@@ -20,7 +20,7 @@ export function plainError(t: Text, error: string): string | undefined {
   // A rule about a whole object quotes no value.
   const hasValue = problem !== "Required value" && problem !== "Forbidden" && !/^\w+ /.test(rest)
   const [, given = "", detail = ""] = hasValue ? (value.exec(rest) ?? []) : ["", "", rest]
-  const reason = detail.replaceAll(/^\S+ in body |(?<=of type \w+): .*| \((e\.g\.|regex).*| \* .*|\.$/g, "")
+  const reason = detail.replaceAll(/^\S+ in body |(?<=of type \w+): .*| \((e\.g\.|regex).*| \* [\w.[\]]+: .*|\.$/g, "")
   const choices = /^supported values: (.*)/.exec(reason)?.[1]
   if (choices) return t("why>error>unsupported", { field, given, choices })
   if (/immutable|may not change/.test(detail)) return t("why>error>immutable", { field })

@@ -4,6 +4,7 @@ import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { hasAnswered } from "../../../teaching/coach/attempts.ts"
 import { valuesToFind } from "../../../teaching/lessons/giveaways.ts"
+import { groupAt } from "../../../teaching/lessons/lesson-state.ts"
 import type { LessonTask } from "../../../teaching/lessons/task-text.ts"
 import type { Slip } from "../../../teaching/why/solution/slip.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
@@ -34,7 +35,10 @@ export async function compareWithLesson(
   goal: string,
   inputs: readonly Input[],
 ): Promise<Pick<GoalReport, "slip" | "valuesToFind">> {
-  const slip = state.policy.can.getAdviceOnCluster ? await slipIn(state, task, goal, inputs) : undefined
+  const { can } = state.policy
+  // In a checklist, the work on one requirement would look like a mistake in another.
+  const isComparable = can.getAdviceOnCluster && can.seeFaults && groupAt(task, task.position).length === 1
+  const slip = isComparable ? await slipIn(state, task, goal, inputs) : undefined
   const entered = inputs.flatMap(({ body }) => Object.values(body).filter((value) => typeof value === "string"))
   return { valuesToFind: valuesToFind(task, entered.join(" ")), ...(slip && { slip }) }
 }

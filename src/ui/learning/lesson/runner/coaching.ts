@@ -19,8 +19,7 @@ export function coachedLesson(lesson: Lesson, isShown: () => boolean): CoachedLe
   }
   return {
     report,
-    recordHelp() {
-      const goal = report()?.goal?.id
+    recordHelp(goal = report()?.goal?.id) {
       // It is stored as a hint that was closed again.
       if (goal !== undefined) setLessonRecord(lesson.id, { hints: { [goal]: 0, ...lessonRecordOf(lesson).hints } })
     },
