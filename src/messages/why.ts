@@ -201,6 +201,7 @@ export const whyMessages = {
     invalid: "`{{field}}` is not valid.",
     field: "`{{field}}` is not valid: {{reason}}.",
     unsupported: "`{{field}}` cannot be {{given}}. It must be one of {{choices}}.",
+    value: "{{given}} in `{{field}}` is not valid: {{reason}}.",
     immutable: "This change to `{{field}}` is not allowed once the object exists.",
     notFound: "`{{field}}` refers to {{given}}, which is not defined.",
     duplicate: "Two items have the same `{{field}}`.",

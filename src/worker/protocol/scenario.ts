@@ -64,7 +64,7 @@ export interface GoalQuestion {
   readonly task?: LessonTask
   /** Asks only for the `trial` of a goal that has passed. */
   readonly wantsTrial?: true
-  /** Asks for the `differences` too, which can take seconds. */
+  /** Asks for the `differences` or the `slip` too, which can take seconds. */
   readonly wantsComparison?: true
 }
 

@@ -104,8 +104,22 @@ export function argumentChanges(
   texts: readonly string[],
   solution: readonly ShellCommand[],
 ): readonly ArgumentChange[] {
+  return changesOfCalls(texts, solution, (head) => !isPlain(head))
+}
+
+/** The flags that change how a manifest or a patch is applied, such as `--server-side`, and that the learner lacks. */
+export const missingFlags = (texts: readonly string[], solution: readonly ShellCommand[]): readonly ArgumentChange[] =>
+  changesOfCalls(texts, solution, (head) => /^kubectl (patch|apply|replace)$/.test(head)).filter(
+    ({ own, model }) => own === "" && /^--(?!type|patch|filename)/.test(model),
+  )
+
+function changesOfCalls(
+  texts: readonly string[],
+  solution: readonly ShellCommand[],
+  isCompared: (head: string) => boolean,
+): readonly ArgumentChange[] {
   const scripts = solution.map(({ line }) => line)
-  const [own, model] = [callsIn(texts), callsIn(scripts).filter(({ head }) => !isPlain(head))]
+  const [own, model] = [callsIn(texts), callsIn(scripts).filter(({ head }) => isCompared(head))]
   // Of equally similar commands, the learner's last one counts.
   const pairs = model
     .flatMap((theirs) => own.filter(({ head }) => head === theirs.head).map((mine) => ({ mine, theirs })))

@@ -3,7 +3,7 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { causesText } from "../../../messages/explanation-text.ts"
 import { changesIn } from "./changes.ts"
-import { argumentChanges, redirectChanges, stepsOf } from "./commands.ts"
+import { argumentChanges, missingFlags, redirectChanges, stepsOf } from "./commands.ts"
 import type { Mistake } from "./mistake.ts"
 import { describeSlip } from "./slip.ts"
 import type { Subject } from "./subjects.ts"
@@ -64,6 +64,7 @@ test("gives away no field and no command that the learner has not tried", () => 
 test.each([
   ["kubectl expose pod a --port=80", "kubectl expose pod a --port=80 --target-port=81", "without `--target-port`."],
   ["kubectl expose pod a --port=8080", "kubectl expose pod a --port=80", "with `--port 8080`, which does not work"],
+  ["kubectl apply -f a.yaml", "kubectl apply --server-side -f -", "without `--server-side`."],
   ["kubectl run tol", "kubectl run tool", "with `tol` in place of `tool`."],
   ["kubectl logs a > a.txt", "kubectl logs a > a.log", "You wrote to `a.txt`, but this task needs another file."],
   [
@@ -72,7 +73,7 @@ test.each([
     "with `--user=b`, and without `--group`.",
   ],
 ])("names the mistake in %j", (typed, line, sentence) => {
-  const changes = [...redirectChanges([typed], [{ line }]), ...argumentChanges([typed], [{ line }])]
+  const changes = [redirectChanges, argumentChanges, missingFlags].flatMap((find) => find([typed], [{ line }]))
   expect(sentenceFor({ type: "arguments", changes })).toContain(sentence)
 })
 

@@ -54,7 +54,11 @@ export function TaskFeedback({
   const { state = "waiting", why = "", holdsSince, openingStep } = goal ?? {}
   const isUnmet = state === "failed" || (state === "open" && holdsSince === undefined)
   const isNeeded = isUnmet && (isAsked || state === "failed" || (hasActed && !isPast))
-  const report = useGoalReport(questionAt(lesson, step, name, values), isNeeded)
+  const question: GoalQuestion = {
+    ...questionAt(lesson, step, name, values),
+    ...(isAsked && { wantsComparison: true }),
+  }
+  const report = useGoalReport(question, isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
 

@@ -29,8 +29,7 @@ test.each([
 const slip = { reason: reason("slip/somewhere", { place: "`a`" }, ""), terms: ["livenessProbe"], hasCorrection: false }
 
 test.each([
-  ["is followed by specific advice", choose("Do.", { slip }), "The mistake is in `a`. Do."],
-  ["replaces general advice", choose("Do.", { slip, isAdviceGeneral: true }), "The mistake is in `a`."],
+  ["is followed by the advice", choose("Do.", { slip }), "The mistake is in `a`. Do."],
   [
     "stands alone if it has a correction",
     choose("Do.", { slip: { ...slip, hasCorrection: true } }),

@@ -88,8 +88,8 @@ function slipMessage(
   { reason, terms, hasCorrection }: NonNullable<GoalReport["slip"]>,
 ): Message {
   const text = causesText([reason])
-  const advice = others.find(({ source }) => source === "advice")?.text ?? ""
-  const isNamed = advice !== "" && terms.some((term) => spaced(advice).includes(spaced(term)))
+  const { source: kind, text: advice = "" } = others.find(({ source }) => source.endsWith("advice")) ?? {}
+  const isNamed = kind === "advice" && advice !== "" && terms.some((term) => spaced(advice).includes(spaced(term)))
   if (isNamed || others.some(({ source }) => source === "review")) return { source: "finding", text }
   return hasCorrection ? { source: "correction", text } : { source: "slip", text: `${text} ${advice}`.trim() }
 }

@@ -26,6 +26,8 @@ export function plainError(t: Text, error: string): string | undefined {
   if (/immutable|may not change/.test(detail)) return t("why>error>immutable", { field })
   if (problem === "Not found") return t("why>error>notFound", { field, given })
   if (problem === "Duplicate value") return t("why>error>duplicate", { field })
+  const isQuotable = problem === "Invalid value" && /^(\d+|"[^"]{1,40}")$/.test(given) && !reason.includes("of type")
+  if (isReadable(reason) && isQuotable) return t("why>error>value", { field, given, reason })
   if (isReadable(reason)) return t("why>error>field", { field, reason })
   return t(problem === "Required value" ? "why>error>required" : "why>error>invalid", { field })
 }

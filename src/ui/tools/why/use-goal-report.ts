@@ -9,23 +9,30 @@ const refreshMillis = { checking: 700, settling: 700, settled: 5_000 } as const
 
 /** Why a goal is not met. Nothing is asked while `isNeeded` is false. */
 export function useGoalReport(question: GoalQuestion, isNeeded: boolean): GoalReport | undefined {
-  const [answer, setAnswer] = useState<{ readonly subject: string; readonly report: GoalReport }>()
+  const [answer, setAnswer] = useState<{
+    readonly subject: string
+    readonly report: GoalReport
+    readonly wantsComparison: true | undefined
+  }>()
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === question.goal))
   const run = useWorld(({ branch, scenarioRun }) => `${branch} ${scenarioRun?.number} ${scenarioRun?.status}`)
   const canSeeCauses = useCan("seeCauses")
   // A report is void once any of these changes.
   const subject = [run, question.goal, canSeeCauses, goal?.state, goal?.decidedAt, goal?.holdsSince].join(" ")
   const isOpen = goal?.state === "open"
+  const { wantsComparison } = question
   const ask = useEffectEvent(() => diagnoseGoal(question))
   useEffect(() => {
     if (!isNeeded) return undefined
     return followReports(
       () => ask(),
       isOpen,
-      (report) => setAnswer({ subject, report }),
+      (report) => setAnswer({ subject, report, wantsComparison }),
     )
-  }, [isNeeded, isOpen, subject])
-  return isNeeded && answer?.subject === subject ? answer.report : undefined
+  }, [isNeeded, isOpen, subject, wantsComparison])
+  const isCurrent =
+    answer?.subject === subject && (answer.wantsComparison === wantsComparison || answer.report.stage === "settled")
+  return isNeeded && isCurrent ? answer.report : undefined
 }
 
 /** Asks now and, about an open goal, whenever the answer may have changed. Returns a function that stops it. */

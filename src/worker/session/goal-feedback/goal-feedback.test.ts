@@ -220,3 +220,30 @@ test("a lesson names the argument that its goal depends on, and not a valid choi
     about: { value: "`--replicas 1`" },
   })
 })
+
+test("Check finds a slip in a command that is not known to change anything", async () => {
+  const page = await started({ lesson: "demo", goals: [{ name: "goal", test: [{ run: "ls reports" }] }] })
+  const step = {
+    type: "check",
+    goal: "goal",
+    blocks: [],
+    hints: [[{ type: "code", language: "console", text: ["git init reports"] }]],
+  } as const
+  const question = { given: [], task: { steps: [step], position: 0, values: {} } }
+  await reportAfter(page, run("git init report"), until(90))
+  expect((await ask(page, question))?.slip).toBeUndefined()
+  expect((await ask(page, { ...question, wantsComparison: true }))?.slip?.reason.about).toMatchObject({
+    meant: "`reports`",
+  })
+})
+
+test("a lesson with a hidden step still reviews what the learner did after it", async () => {
+  const timeline = [{ name: "setup", at: "0s", reveal: "Never", do: { kubectl: "create namespace a" } }] as const
+  const page = await started({
+    lesson: "demo",
+    timeline,
+    goals: [{ name: "goal", expect: "exists('ConfigMap', 'a')" }],
+  })
+  const report = await reportAfter(page, run("kubectl create configmap a -n b"), until(110))
+  expect(report.causes).toMatchObject([{ say: "review/failed" }])
+})

@@ -10,7 +10,7 @@ import { forecast, latestTest, type Forecast } from "./forecast.ts"
 import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { ShownTrials } from "./shown-trials.ts"
-import { taskStart } from "./task-start.ts"
+import { endOfSteps, taskStart } from "./task-start.ts"
 import { compareWithLesson, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
@@ -88,11 +88,12 @@ export class GoalFeedback {
     const change = attempt ?? latestAttempt(inputs, [])
     if (change && history.now < change.at + settlingMin) return checking
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
-    if (!attempt) return goal.why === "" ? symptom() : silence
-    const report = await this.#onceSettled(attempt, goal, settled)
-    const { task } = question
-    if (!task || report.stage !== "settled") return report
-    return { ...report, ...(await compareWithLesson(this.#state, task, goal.name, inputs)) }
+    const unattempted = (): GoalReport => (goal.why === "" ? symptom() : silence)
+    const report = attempt ? await this.#onceSettled(attempt, goal, settled) : unattempted()
+    const { task, wantsComparison } = question
+    // Not every attempt is recognized as one, so Check compares in any case.
+    const compares = task && (attempt ? report.stage === "settled" : wantsComparison)
+    return compares ? { ...report, ...(await compareWithLesson(this.#state, task, goal.name, inputs)) } : report
   }
 
   /** A finished task of a lesson has nothing left to give away. */
@@ -135,9 +136,11 @@ export class GoalFeedback {
       retested === undefined ? diagnoseGoal(kernel, name, level) : { text: retested, causes: [] }
     const shown = run.isOfLesson ? run.steps : []
     const diagnosis = { ...found, causes: found.causes.filter((cause) => !isScripted(cause, shown)) }
-    // The review cannot tell the learner's changes from those of a hidden fault.
-    return level === "Everything"
-      ? withReview(diagnosis, { kernel, inputs: history.receivedInputs, run, question })
+    const attempt = { kernel, inputs: history.receivedInputs, run, question }
+    if (level === "Everything") return withReview(diagnosis, attempt)
+    // The review cannot tell the learner's changes from those of a hidden step.
+    return run.isOfLesson && policy.can.seeInternals
+      ? withReview(diagnosis, { ...attempt, notBefore: endOfSteps(kernel) })
       : diagnosis
   }
 

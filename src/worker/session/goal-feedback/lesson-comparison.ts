@@ -2,12 +2,14 @@
 import { micros, minutes, seconds } from "../../../core/base/time.ts"
 import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
+import type { Input } from "../../../core/sim/recording.ts"
 import { shownCommands } from "../../../teaching/lessons/check/shown-code.ts"
 import { givenValues, stepsOfTask, type LessonTask } from "../../../teaching/lessons/task-text.ts"
 import {
   argumentChanges,
   isTelling,
   lineOf,
+  missingFlags,
   redirectChanges,
   stepsOf,
 } from "../../../teaching/why/solution/commands.ts"
@@ -27,7 +29,7 @@ const commandPause = seconds(5)
 
 /** Undefined if the task has no written solution, or the attempt is not close to it. */
 export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Slip | undefined> {
-  const solution = solutionOf(task, work)
+  const solution = solutionOf(task, work.inputs)
   if (solution.length === 0) return undefined
   const budget: Budget = { events: eventsMax }
   const model = new LessonTrial(work.opening, budget, solutionTimeout)
@@ -49,7 +51,11 @@ export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Sl
   const search = new DifferenceSearch({ ...work, steps, subjects, passed: [], copyOf, budget })
   // What the learner typed comes before what it led to.
   const searches = [
-    search.byArguments(goal, [...redirectChanges(entered, solution), ...argumentChanges(entered, solution)]),
+    search.byArguments(goal, [
+      ...redirectChanges(entered, solution),
+      ...argumentChanges(entered, solution),
+      ...missingFlags(entered, solution),
+    ]),
     search.bySettings(goal, subjects, new Set(text.split(/[^\w-]+/))),
     search.bySteps(
       goal,
@@ -64,7 +70,13 @@ export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Sl
   return undefined
 }
 
-function solutionOf(task: LessonTask, { inputs }: Work): readonly ShellCommand[] {
+/** Whether an input is a command of the solution with other arguments. It may be an attempt with any program. */
+export const resemblesSolution = (input: Input, task: LessonTask): boolean =>
+  argumentChanges([enteredText(input)], solutionOf(task, [])).some(
+    ({ head }) => !/^kubectl (get|describe|logs|top|explain)/.test(head),
+  )
+
+function solutionOf(task: LessonTask, inputs: readonly Input[]): readonly ShellCommand[] {
   // The learner's shell has the directory and the variables of earlier steps.
   const [shell] = inputs.flatMap(({ body }) => (body.type === "terminal/line" ? (body.shell ?? []) : []))
   return stepsOfTask(task)

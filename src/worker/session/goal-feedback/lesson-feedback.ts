@@ -13,7 +13,7 @@ import { localOf } from "../../history/history.ts"
 import type { GoalReport } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
 import { unlessBroken } from "./difference-search.ts"
-import { findSlip } from "./lesson-comparison.ts"
+import { findSlip, resemblesSolution } from "./lesson-comparison.ts"
 
 interface Search {
   readonly goal: string
@@ -37,7 +37,7 @@ export async function compareWithLesson(
 ): Promise<Pick<GoalReport, "slip" | "valuesToFind">> {
   const { can } = state.policy
   // In a checklist, the work on one requirement would look like a mistake in another.
-  const isComparable = can.getAdviceOnCluster && can.seeFaults && groupAt(task, task.position).length === 1
+  const isComparable = can.getAdviceOnCluster && groupAt(task, task.position).length === 1
   const slip = isComparable ? await slipIn(state, task, goal, inputs) : undefined
   const entered = inputs.flatMap(({ body }) => Object.values(body).filter((value) => typeof value === "string"))
   return { valuesToFind: valuesToFind(task, entered.join(" ")), ...(slip && { slip }) }
@@ -50,7 +50,7 @@ async function slipIn(
   inputs: readonly Input[],
 ): Promise<Slip | undefined> {
   const actions = inputs.filter(({ body }) => !body.type.startsWith("play/"))
-  const lastAnswer = actions.findLast((input) => hasAnswered([input]))
+  const lastAnswer = actions.findLast((input) => hasAnswered([input]) || resemblesSolution(input, task))
   if (!lastAnswer || state.history.local.kernel.setup.owns) return undefined
   const known = searches.get(state)
   const isKnown = known?.goal === goal && known.lastAnswer === lastAnswer

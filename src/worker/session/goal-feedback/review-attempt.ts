@@ -1,5 +1,6 @@
 // Adds a review of the learner's own changes to the diagnosis of a goal.
 import { textAt } from "../../../core/base/json-path.ts"
+import { micros, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import type { Reason } from "../../../teaching/why/contract.ts"
@@ -20,6 +21,8 @@ export interface Attempt {
   readonly inputs: readonly Input[]
   readonly run: ScenarioRunView
   readonly question: GoalQuestion
+  /** Earlier changes are not reviewed. */
+  readonly notBefore?: Micros
 }
 
 const remarksMax = 2
@@ -28,14 +31,14 @@ const causesMax = 3
 /** `differences` are those from the model solution that the check is known to depend on. */
 export function withReview<Diagnosis extends GoalDiagnosis>(
   diagnosis: Diagnosis,
-  { kernel, inputs, run, question }: Attempt,
+  { kernel, inputs, run, question, notBefore }: Attempt,
   differences: readonly Reason[] = [],
 ): Diagnosis {
   const tasks = run.taskList?.tasks ?? []
   const task = taskOf(run, question.goal)
   const isOfTask = scopeOf(run, task)
 
-  const since = taskStart(run, question)
+  const since = micros(Math.max(taskStart(run, question), notBefore ?? 0))
   const ctx = { ...apiSnapshot(kernel), since }
   const commands = tasks.length <= 1 ? inputs.filter(({ at }) => at >= since) : []
   const objects = changedObjects(ctx).filter(({ metadata }) => isOfTask(metadata.namespace ?? metadata.name))

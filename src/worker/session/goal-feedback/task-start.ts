@@ -1,6 +1,8 @@
-import type { Micros } from "../../../core/base/time.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalQuestion, ScenarioRunView } from "../../protocol/scenario.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { runnerStateIn } from "../../history/scenario-runs.ts"
 
 /** A lesson's goal can be open long before its task is shown. */
 export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {
@@ -11,4 +13,13 @@ export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuesti
   const timeOf = ({ name, openedAt = run.begunAt, decidedAt = run.begunAt }: GoalView): number =>
     name === goal ? openedAt : after.includes(name) ? decidedAt : 0
   return Math.max(run.openedAt ?? run.begunAt, ...run.goals.map(timeOf), ...run.marks.map(({ at }) => at)) as Micros
+}
+
+/** Long enough for the commands of a step. */
+const stepDuration = seconds(5)
+
+/** When the timeline last changed the cluster. */
+export function endOfSteps(kernel: Kernel): Micros {
+  const steps = [...(runnerStateIn(kernel)?.runState?.steps.values() ?? [])]
+  return Math.max(0, ...steps.map(({ at }) => at + stepDuration)) as Micros
 }
