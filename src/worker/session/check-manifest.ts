@@ -11,7 +11,7 @@ import { readToolDocuments, type YamlDocument } from "../../core/api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import { hintFor } from "../../teaching/coach/manifest/field-hints.ts"
-import { correctionsAt } from "../../teaching/coach/manifest/corrections.ts"
+import { correctionsAt, lineOfFieldInText } from "../../teaching/coach/manifest/corrections.ts"
 import { nearest } from "../../core/base/spelling.ts"
 import { readScenarioFile } from "../../world/cluster/scenario-file.ts"
 import type { ObjectFinder } from "../../world/cluster/served.ts"
@@ -47,8 +47,8 @@ export function checkText(
   const checked = documents.map((document, i) => checkDocument(document, i, registry, { hasHints, images, findLive }))
   const hasError = ({ problems, index }: CheckedDocument): boolean =>
     problems.some(({ severity }) => severity === "error") || documents[index]?.duplicate !== undefined
-  const faulty = problem ?? checked.find(hasError)
-  const corrections = hasHints && faulty ? correctionsAt(text, faulty.line, registry, problem) : []
+  const faultyLine = hasHints && ((problem ?? checked.find(hasError))?.line ?? lineOfFieldInText(text, registry))
+  const corrections = faultyLine ? correctionsAt(text, faultyLine, registry, problem) : []
   return { documents: checked, ...(problem && { syntax: problem }), ...(corrections.length > 0 && { corrections }) }
 }
 

@@ -2,6 +2,7 @@ import type { Registry } from "../../../core/api/registry.ts"
 import type { YamlProblem } from "../../../core/api/yaml.ts"
 import { splitDocuments } from "../../../core/base/yaml-split.ts"
 import type { Correction } from "../contract.ts"
+import { fieldInText } from "./fields-in-text.ts"
 import { misplacedIn } from "./misplaced.ts"
 import { shapesIn } from "./shape.ts"
 import { syntaxHint } from "./syntax-hints.ts"
@@ -23,9 +24,21 @@ export function correctionsAt(
   const lines = text.split("\n")
   const first = document.line - 1
   const own = lines.slice(first, first + document.text.trimEnd().split("\n").length)
-  return misplacedIn(own.join("\n"), shapesIn(registry)).map((each) => ({
+  const [source, findShape] = [own.join("\n"), shapesIn(registry)]
+  const inText = fieldInText(source, findShape)
+  return (inText ? [inText] : misplacedIn(source, findShape)).map((each) => ({
     line: first + each.line,
     text: each.text,
     fix: { type: "move", text: lines.toSpliced(first, own.length, each.fixed).join("\n") },
   }))
+}
+
+/** The line of a field that has slipped into a block of text. No validation finds that. */
+export function lineOfFieldInText(text: string, registry: Registry): number | undefined {
+  const documents = text.length > charactersMax || !/: [|>]/.test(text) ? [] : splitDocuments(text)
+  for (const document of documents) {
+    const found = fieldInText(document.text, shapesIn(registry))
+    if (found) return document.line - 1 + found.line
+  }
+  return undefined
 }

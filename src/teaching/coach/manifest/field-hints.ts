@@ -149,6 +149,13 @@ function valueHint(document: JsonObject, message: string): FieldHint | undefined
   if (found === "string" && type.startsWith("int")) return about(`${field} must be a number, without quotes or a unit.`)
   if (found === "string" && /^(v\d|map)/.test(type))
     return about(`${field} needs \`key: value\` lines under it, with a space after each colon.`)
+  const [, requests, cores] =
+    /(?:(\S+): )?Invalid value: "(\d{2,})": must be less than or equal to cpu limit/.exec(message) ?? []
+  if (cores)
+    return {
+      path: requests ?? "",
+      text: `\`cpu: ${cores}\` means ${cores} whole CPUs, which is above the limit. Did you mean \`${cores}m\`?`,
+    }
   const [, custom] = /(\S+) in body must be of type string: "(integer|number|boolean)"/.exec(message) ?? []
   if (custom && /(port|name)$/i.test(custom))
     return { path: custom, text: `\`${custom.split(".").at(-1)}\` takes a name here, not a number.` }

@@ -3,7 +3,7 @@ import { load } from "js-yaml"
 import { expect, test } from "vitest"
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import { splitDocuments } from "../../../core/base/yaml-split.ts"
-import { correctionsAt } from "./corrections.ts"
+import { correctionsAt, lineOfFieldInText } from "./corrections.ts"
 import { misplacedIn } from "./misplaced.ts"
 import { indentOfNewLine } from "./new-line.ts"
 import { builtinShape } from "./shape.ts"
@@ -121,4 +121,14 @@ test.each([
 ])("Enter after %s", (_, spec, indent) => {
   const [before = "", after = ""] = `apiVersion: v1\nkind: Pod\nspec:\n${spec}`.split("|")
   expect(indentOfNewLine(before, after)).toBe(indent)
+})
+
+test("takes a field out of a block of text, unless that text is YAML", () => {
+  const header = "apiVersion: scheduling.k8s.io/v1\nkind: PriorityClass\ndescription: |\n"
+  const text = `${header}  Urgent work\n  value: 5\n`
+  expect(lineOfFieldInText(text, builtinRegistry)).toBe(5)
+  expect(correctionsAt(text, 5, builtinRegistry)).toMatchObject([
+    { line: 5, fix: { text: text.replace("  value", "value") } },
+  ])
+  expect(lineOfFieldInText(`${header}  a: b\n  value: 5\n`, builtinRegistry)).toBeUndefined()
 })

@@ -8,6 +8,11 @@ export const immutableField: Rule = (situation) => {
   const field = immutable.exec(output)?.[1]
   const kind = /(\w+)(?:\.\S+)? "[^"]+" is invalid/.exec(output)?.[1]
   if (field === undefined || kind === undefined) return undefined
+  if (kind === "Pod" && /\bpatch\b[^]*\bresources\b/.test(line) && !line.includes("--subresource"))
+    return advice(
+      "The resources of a running Pod change only with `--subresource resize`.",
+      insert(situation, line.replace(/\bpatch\b/, "patch --subresource resize")),
+    )
   const what = field === "spec" ? `Most of this object's \`spec\`` : `\`${field}\``
   const call = calls.find(({ verb, flags }) => verb === "apply" && flags.has("filename"))
   // Replacing a claim would delete its data.

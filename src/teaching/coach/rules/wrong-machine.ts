@@ -5,6 +5,8 @@ import { programNotFound } from "./misspelt-program.ts"
 
 const machineName = (host: string | undefined): string => (host === undefined ? "the laptop" : `\`${host}\``)
 
+const programOf = (line: string): string | undefined => /^(?:sudo )?(\S+)/.exec(line)?.[1]
+
 /** A command ran on a machine, or in a container, that does not have its program, its files or its kubeconfig. */
 export const wrongMachine: CommandRule = (situation) => {
   const { line, output, host, inside, hasFailed, lesson, nodes } = situation
@@ -26,7 +28,7 @@ export const wrongMachine: CommandRule = (situation) => {
     return move(`, but the lesson runs it on ${machineName(meant.host)}.`, meant.host)
   if (!hasFailed) return undefined
 
-  const missing = programNotFound(output) ?? /^bash: (\S+): not (?:simulated )?on this/m.exec(output)?.[1] ?? ""
+  const missing = programNotFound(output) ?? /^bash: (\S+): not (?:simulated|on this)/m.exec(output)?.[1] ?? ""
   if (inside === "container")
     return /^(kubectl|helm|docker|ssh)$/.test(missing)
       ? move(`, which has no \`${missing}\`.`, lesson?.home)
@@ -43,6 +45,13 @@ export const wrongMachine: CommandRule = (situation) => {
       ? move(". Connect to the machines from the laptop.", undefined)
       : undefined
   }
+  // The task's solution runs this program on a machine, and the task names that machine.
+  const solution = commandsOf(lesson).filter(
+    ({ place, text }) => place === "current" && programOf(text) === programOf(line),
+  )
+  const solutionHost = solution.every((each) => each.host) ? solution[0]?.host : undefined
+  if (solutionHost && situation.calls.length === 0 && missing === "" && lesson?.text.includes(solutionHost))
+    return move(`, but the task needs it on ${machineName(solutionHost)}.`, solutionHost)
   const nodePath = /(\/(?:etc\/kubernetes|var\/lib\/(?:kubelet|etcd))\b)\S*: No such file/.exec(output)?.[1]
   const subject = missing !== "" && situation.nodePrograms().includes(missing) ? missing : nodePath
   if (subject === undefined || /\b(ssh|scp|exec)\b/.test(line)) return undefined

@@ -73,9 +73,11 @@ export function withCorrections(marks: readonly Mark[], { corrections = [] }: Ch
   const [first] = corrections
   if (!first) return marks
   const problems = marks.filter(({ severity }) => severity !== "info")
+  // A valid text can be wrong too.
+  const warning: Mark = { line: first.line, column: 1, endColumn: 2, severity: "warning", message: first.text }
   const markAt = (line: number): Mark | undefined => problems.find((mark) => mark.line === line)
   const leading =
-    problems.find(({ isSyntax }) => isSyntax) ?? markAt(first.line) ?? leadingError(problems) ?? problems[0]
+    problems.find(({ isSyntax }) => isSyntax) ?? markAt(first.line) ?? leadingError(problems) ?? problems[0] ?? warning
   const lines = text.split("\n")
   const corrected = (mark: Mark): Mark => {
     const correction = mark === leading ? first : corrections.slice(1).find(({ line }) => markAt(line) === mark)
@@ -85,7 +87,9 @@ export function withCorrections(marks: readonly Mark[], { corrections = [] }: Ch
     const range = { line, column: source.search(/\S|$/) + 1, endColumn: source.trimEnd().length + 1 }
     return { ...mark, ...range, hint: correction.text, fix }
   }
-  return marks.map(corrected).toSorted((a, b) => Number(!a.hint) - Number(!b.hint))
+  return (leading === warning ? [...marks, warning] : marks)
+    .map(corrected)
+    .toSorted((a, b) => Number(!a.hint) - Number(!b.hint))
 }
 
 /** The error to correct first. One that has advice is often the cause of the others. */
