@@ -10,6 +10,7 @@ export const slipLines = {
   "slip/other-file": "You wrote to {{value}} in place of {{meant}}.",
   "slip/file": "You wrote to {{value}}, but this task needs another file.",
   "slip/other-flag": "You ran {{command}} with {{value}}, and without {{meant}}.",
+  "slip/typo": "You wrote {{value}}. Did you mean {{meant}}?",
   "slip/unset": "{{place}} is not set, and this task needs it.",
   "slip/extra": "{{place}} has {{value}}, and the task passes without that.",
   "slip/extra-object": "You created {{place}}, and the task passes without it.",

@@ -1,6 +1,5 @@
 // Names a learner's mistake in a lesson. It speaks of what they wrote, and leaves what they have not tried to the hints.
 import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
-import { isNear } from "../../../core/base/spelling.ts"
 import { code, flowYaml } from "../../../world/scenarios/findings/wording.ts"
 import type { Reason } from "../contract.ts"
 import { reason } from "../not/diagnosis.ts"
@@ -10,6 +9,7 @@ import { isTelling, lineOf, type ArgumentChange, type Step } from "./commands.ts
 import type { Mistake } from "./mistake.ts"
 import { misplacedIn, ownerOf, placeOf, shown } from "./places.ts"
 import type { Subject } from "./subjects.ts"
+import { isKnown, isTypo, typoIn } from "./typos.ts"
 
 export interface Slip {
   readonly reason: Reason
@@ -41,25 +41,11 @@ export function describeSlip(mistake: Mistake, text: string): Slip | undefined {
   return mistake.type === "steps" && mistake.steps[0] ? ofStep(mistake.steps[0], text) : undefined
 }
 
-const wordsOf = (text: string): readonly string[] =>
-  (text.match(/[^\s,;=&?'"`()[\]{}]+/g) ?? []).map((word) => word.replace(/(?<=\w)[.:]$/, ""))
-
-/** Whether the solution's value gives nothing away: the lesson has shown it, or the learner has only misspelt it. */
-function isKnown(meant: string, own: string, text: string): boolean {
-  const known = new Set(wordsOf(`${text} ${own}`))
-  const isMisspelt = (word: string): boolean => wordsOf(own).some((typed) => isTypo(typed, word))
-  return wordsOf(meant).every((word) => known.has(word) || isMisspelt(word))
+/** For work that cannot be tried in a copy. `lesson` has the solution and the values that the lesson shows. */
+export function describeTypo(written: string, lesson: string): Slip | undefined {
+  const [typed, meant] = typoIn(written, lesson) ?? []
+  return typed && meant ? correction("typo", { value: code(typed), meant: code(meant) }) : undefined
 }
-
-/** What tells `nginx:1.27` from `nginx:1.28`, `zone-a` from `zone-b`, and `Ingress` from `Egress`. */
-const choicesIn = (word: string): string =>
-  word
-    .toLowerCase()
-    .match(/^\W*\w|\d|-\w$/g)
-    ?.join("") ?? ""
-
-const isTypo = (typed: string, meant: string): boolean =>
-  /[a-z]{3}/i.test(meant) && isNear(typed, meant) && choicesIn(typed) === choicesIn(meant)
 
 /** The one that says most. */
 const best = (slips: readonly (Slip | undefined)[]): Slip | undefined =>

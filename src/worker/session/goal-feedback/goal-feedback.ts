@@ -81,19 +81,24 @@ export class GoalFeedback {
       ...this.#diagnose(run, goal, question, retested),
       ...(retested === undefined && this.#latestTrial(goal.name)),
     })
+    const compared = async (report: GoalReport): Promise<GoalReport> => ({
+      ...report,
+      ...(question.task && (await compareWithLesson(this.#state, question.task, goal.name, inputs))),
+    })
     // A task's time limit can pass before the learner gets to it. An attack, which has no `given`, is itself the attempt.
-    if (isOver) return question.given && !hasAnswered(inputs) ? silence : settled()
+    if (isOver) return question.given && !hasAnswered(inputs) ? silence : compared(settled())
     if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
     const attempt = latestAttempt(inputs, question.given ?? [])
     const change = attempt ?? latestAttempt(inputs, [])
     if (change && history.now < change.at + settlingMin) return checking
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
-    const unattempted = (): GoalReport => (goal.why === "" ? symptom() : silence)
-    const report = attempt ? await this.#onceSettled(attempt, goal, settled) : unattempted()
-    const { task, wantsComparison } = question
+    if (attempt) {
+      const report = await this.#onceSettled(attempt, goal, settled)
+      return report.stage === "settled" ? compared(report) : report
+    }
+    const report = goal.why === "" ? symptom() : silence
     // Not every attempt is recognized as one, so Check compares in any case.
-    const compares = task && (attempt ? report.stage === "settled" : wantsComparison)
-    return compares ? { ...report, ...(await compareWithLesson(this.#state, task, goal.name, inputs)) } : report
+    return question.wantsComparison ? compared(report) : report
   }
 
   /** A finished task of a lesson has nothing left to give away. */

@@ -13,12 +13,13 @@ import {
   redirectChanges,
   stepsOf,
 } from "../../../teaching/why/solution/commands.ts"
-import { describeSlip, type Slip } from "../../../teaching/why/solution/slip.ts"
+import { describeSlip, describeTypo, type Slip } from "../../../teaching/why/solution/slip.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { subjectsIn } from "../../../teaching/why/solution/subjects.ts"
 import type { ShellCommand } from "../../../world/scenarios/script/fields.ts"
 import { DifferenceSearch, enteredText, type Work } from "./difference-search.ts"
 import { LessonTrial } from "./lesson-trial.ts"
+import { lastWritten } from "./review-commands.ts"
 
 /** The learner waits for the message. */
 const eventsMax = 100_000
@@ -68,6 +69,11 @@ export function* findSlip(work: Work, task: LessonTask, goal: string): Sliced<Sl
     if (slip || mistake?.type === "delay") return slip
   }
   return undefined
+}
+
+export function findTypo(inputs: readonly Input[], task: LessonTask): Slip | undefined {
+  const solution = solutionOf(task, []).flatMap(({ line, stdin = "" }) => [line, stdin])
+  return describeTypo(lastWritten(inputs), [...solution, givenValues(task)].join("\n"))
 }
 
 /** Whether an input is a command of the solution with other arguments. It may be an attempt with any program. */

@@ -13,7 +13,7 @@ import { localOf } from "../../history/history.ts"
 import type { GoalReport } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
 import { unlessBroken } from "./difference-search.ts"
-import { findSlip, resemblesSolution } from "./lesson-comparison.ts"
+import { findSlip, findTypo, resemblesSolution } from "./lesson-comparison.ts"
 
 interface Search {
   readonly goal: string
@@ -35,10 +35,12 @@ export async function compareWithLesson(
   goal: string,
   inputs: readonly Input[],
 ): Promise<Pick<GoalReport, "slip" | "valuesToFind">> {
-  const { can } = state.policy
+  const isOpen = state.observed.scenarioRuns.view?.goals.find(({ name }) => name === goal)?.state === "open"
   // In a checklist, the work on one requirement would look like a mistake in another.
-  const isComparable = can.getAdviceOnCluster && groupAt(task, task.position).length === 1
-  const slip = isComparable ? await slipIn(state, task, goal, inputs) : undefined
+  const canTry = isOpen && groupAt(task, task.position).length === 1
+  const slip =
+    state.policy.can.getAdviceOnCluster &&
+    ((canTry && (await slipIn(state, task, goal, inputs))) || findTypo(inputs, task))
   const entered = inputs.flatMap(({ body }) => Object.values(body).filter((value) => typeof value === "string"))
   return { valuesToFind: valuesToFind(task, entered.join(" ")), ...(slip && { slip }) }
 }
