@@ -39,7 +39,8 @@ export function FileTree(): ReactNode {
   return (
     <nav
       aria-label={t("files>onLaptop")}
-      className="max-h-1/4 shrink-0 overflow-y-auto border-b border-line bg-surface p-1 text-small group-data-wide/files:max-h-none group-data-wide/files:w-40 group-data-wide/files:border-r group-data-wide/files:border-b-0"
+      // A phone needs the room for the text. Its File menu lists the same files.
+      className="max-h-1/4 shrink-0 overflow-y-auto border-b border-line bg-surface p-1 text-small group-data-wide/files:max-h-none group-data-wide/files:w-40 group-data-wide/files:border-r group-data-wide/files:border-b-0 max-[560px]:hidden"
       data-testid="file-tree"
     >
       {isEmpty ? <p className="p-1.5 text-muted">{t("files>none")}</p> : <Folder paths={paths.toSorted()} depth={0} />}
