@@ -1,6 +1,7 @@
 // @slow
 import { expect, test } from "./support/fixtures.ts"
 import { clickInStep, skipStep } from "./support/course.ts"
+import { clickControl } from "./support/page.ts"
 
 test("a run without an explanation stays in view when it ends @long", async ({ page }) => {
   test.slow()
@@ -18,7 +19,8 @@ test("a phone pins the task below a long text, and gives earlier steps no room @
   test.slow()
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto("/?lesson=probes")
-  await skipStep(page, { mayMiss: true })
+  await expect(page.getByTestId("check")).toBeEnabled()
+  await clickControl(page, "leave-out")
   const step = page.getByTestId("current-step")
   const task = step.locator("[data-task]")
   await expect(task).toContainText("this probe")
@@ -32,7 +34,7 @@ test("a phone pins the task below a long text, and gives earlier steps no room @
   await page.getByTestId("read-on").click()
   await expect.poll(isExampleCovered).toBe(false)
 
-  await skipStep(page, { mayMiss: true })
+  await clickControl(page, "leave-out")
   await expect(page.getByTestId("guess")).toBeVisible()
   await expect(page.getByTestId("earlier-step").last()).not.toBeInViewport({ ratio: 0.05 })
 })

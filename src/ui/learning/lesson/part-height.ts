@@ -1,5 +1,5 @@
 /** For the line above an outcome, which links to its trial. */
-const leadInPixels = 52
+const leadInPixels = 42
 
 /**
  * Keeps `--part-height` at what there is to read now: the part, or its outcome once it has one. A phone gives the rest

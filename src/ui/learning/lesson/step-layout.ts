@@ -53,7 +53,7 @@ export function stepLayout(lesson: Pick<Lesson, "steps">, place: StepPlace): Ste
   if (!place.isFinished) return layout
   // An outcome is about the cluster, so the diagram gets the editor's room.
   const results = stepsAt(lesson, place.part.results)
-  const watchesSite = stepsAt(lesson, [...place.part.text, ...place.part.tasks]).some(
+  const watchesSite = stepsAt(lesson, [...place.part.text, ...place.part.tasks, ...place.part.results]).some(
     ({ browser }) => browser?.autoRefresh,
   )
   const showsDiagram =
