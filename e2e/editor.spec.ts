@@ -36,6 +36,15 @@ test.describe("Monaco", () => {
     await expect(page.locator(".monaco-hover", { hasText: "Number of desired pods" })).toBeVisible()
   })
 
+  test("Enter after a value starts a new line, whatever is suggested", async () => {
+    const { page } = cluster()
+    await pasteText(page, "apiVersion: apps/v1\nkind: Deployment\nspec:\n  strategy:\n    type: Re")
+    await press(monaco(page), "Control+Space")
+    await expect(page.locator(".suggest-widget")).toContainText("Recreate")
+    await press(monaco(page), "Enter")
+    await expectDraft(page, "apiVersion: apps/v1\nkind: Deployment\nspec:\n  strategy:\n    type: Re\n    ")
+  })
+
   test("completes a scenario that has an empty key", async () => {
     const { page } = cluster()
     await pasteText(page, "apiVersion: orrery.dev/v1alpha1\nkind: Scenario\nspec:\n  title: a\n: \n")

@@ -7,7 +7,8 @@ import { indentPaste, isIndentedByEditor } from "../indent-paste.ts"
 
 type Editor = monaco.editor.IStandaloneCodeEditor
 
-const acceptsSuggestion = "suggestWidgetVisible && suggestWidgetHasFocusedSuggestion && suggestionMakesTextEdit"
+const acceptsSuggestion =
+  "suggestWidgetVisible && suggestWidgetHasFocusedSuggestion && suggestionMakesTextEdit && !lineHasValue"
 
 /** Returns the cleanup. */
 export function indentOnEnter(editor: Editor, store: DraftStore): () => void {
@@ -20,6 +21,11 @@ export function indentOnEnter(editor: Editor, store: DraftStore): () => void {
     const after = model.getValue().slice(model.getOffsetAt(selection.getEndPosition()))
     editor.trigger("keyboard", "paste", { text: lineBreakBetween(before, after) })
   }
+  // Monaco's own test lags behind the typing, and would swallow the Enter after `apiVersion: apps/v1`. Tab still accepts.
+  const lineHasValue = editor.createContextKey<boolean>("lineHasValue", false)
+  const listener = editor.onDidChangeCursorPosition(({ position }) =>
+    lineHasValue.set(/: +\S/.test(editor.getModel()?.getLineContent(position.lineNumber) ?? "")),
+  )
   const action = editor.addAction({
     id: "new-line",
     label: "New line",
@@ -27,7 +33,10 @@ export function indentOnEnter(editor: Editor, store: DraftStore): () => void {
     keybindingContext: `editorTextFocus && !editorHasMultipleSelections && !(${acceptsSuggestion})`,
     run,
   })
-  return () => action.dispose()
+  return () => {
+    action.dispose()
+    listener.dispose()
+  }
 }
 
 export function pasteIndented(editor: Editor, event: ClipboardEvent): void {
