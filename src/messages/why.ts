@@ -202,6 +202,8 @@ export const whyMessages = {
     field: "`{{field}}` is not valid: {{reason}}.",
     unsupported: "`{{field}}` cannot be {{given}}. It must be one of {{choices}}.",
     value: "{{given}} in `{{field}}` is not valid: {{reason}}.",
+    unit: "`{{unit}}` failed to start. Run `journalctl -u {{unit}}` on its machine to see why.",
+    image: "There is no image `{{image}}`. Check its name and its tag.",
     immutable: "This change to `{{field}}` is not allowed once the object exists.",
     notFound: "`{{field}}` refers to {{given}}, which is not defined.",
     duplicate: "Two items have the same `{{field}}`.",

@@ -8,7 +8,7 @@ const changingVerbs =
 const changingCommands: readonly RegExp[] = [
   /^(apt(-get|-mark)? (?!list|update|show)|(chmod|chown|cp|ln|modprobe|mount|mv|reboot|rm|scp|swapoff|tee|touch|unshare)\b)/,
   /^(sed|yq) (.* )?-\w*i|^sysctl (.*=|-p|--system)|^iptables .*-[ADFIP]\b|^ip .*\b(add|del|delete|replace|set)\b/,
-  /^curl .*(-X ?(POST|PUT|PATCH|DELETE)|--data| -d )/,
+  /^curl .*(-X ?(POST|PUT|PATCH|DELETE)|--data|--json| -d )/,
   /^(docker|podman|crictl|nerdctl) (\w+ )?(build|push|restart|rm|run|start|stop|tag)\b/,
   /^helm .*\b(install|rollback|uninstall|upgrade)\b|^kustomize edit|^cosign sign|^openssl .*-out /,
   /^git (-C \S+ )?(commit|push|revert)\b|^argocd app (create|delete|rollback|set|sync|terminate-op)\b(?!.* (-h|--help)\b)/,

@@ -39,6 +39,7 @@ test.each([
   [{ type: "Egress" }, { type: "Ingress" }, "", "is `Egress`, which does not work"],
   [{ schedule: "* 2 * * *" }, { schedule: "0 2 * * *" }, "", "is `* 2 * * *`, which does not work"],
   [{ args: ["sleep 9"] }, { args: ["sleep", "9"] }, "", 'is `["sleep 9"]`, but should be `["sleep","9"]`'],
+  [{ resources: ["pods", "pods/logs"] }, { resources: ["pods"] }, "pods/log", "Did you mean `pods/log`?"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "list", "lacks `list`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "", "Something is missing from `verbs`"],
   [

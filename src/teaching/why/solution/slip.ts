@@ -1,5 +1,6 @@
 // Names a learner's mistake in a lesson. It speaks of what they wrote, and leaves what they have not tried to the hints.
 import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
+import { textAt } from "../../../core/base/json-path.ts"
 import { code, flowYaml } from "../../../world/scenarios/findings/wording.ts"
 import type { Reason } from "../contract.ts"
 import { reason } from "../not/diagnosis.ts"
@@ -36,6 +37,11 @@ const correction = (key: string, about: Reason["about"], ...terms: readonly stri
 
 /** `text` has the values that the lesson has shown. */
 export function describeSlip(mistake: Mistake, text: string): Slip | undefined {
+  const slip = ofMistake(mistake, text)
+  return slip && !slip.hasCorrection ? (describeTypo(textAt(slip.reason.about, "value"), text) ?? slip) : slip
+}
+
+function ofMistake(mistake: Mistake, text: string): Slip | undefined {
   if (mistake.type === "changes") return ofChanges(mistake.changes, mistake.subjects, text)
   if (mistake.type === "arguments") return ofArguments(mistake.changes, text)
   return mistake.type === "steps" && mistake.steps[0] ? ofStep(mistake.steps[0], text) : undefined
@@ -77,7 +83,8 @@ function ofArguments(changes: readonly ArgumentChange[], text: string): Slip | u
   const value = withFlag(own)
   const lacking = changes.find((each) => each.own === "" && each.source === first.source && each.model.startsWith("-"))
   if (model === "" && lacking) return correction("other-flag", { command, value, meant: code(lacking.flag) })
-  if (model === "") return correction("extra-argument", { command, value }, own)
+  // Another value may work as well as none.
+  if (model === "") return pointer("argument", { command, value }, own)
   // The field that it sets shows what a substitution stands for.
   if (!canTell && /.\$\(/.test(model)) return undefined
   return canTell
@@ -143,14 +150,14 @@ function ofEdit(change: Change, text: string): Slip | undefined {
   if (unit === "order") return pointer("order", { place }, "order")
   if (isMissing(change) && unit === "field") return correction("unset", { place }, field)
   if (isMissing(change)) return ofMissingPart(place, labelOf(model) || flowYaml(model), text)
-  if (isExtra(change)) return pointer("extra", { place, value: shown(change, own) }, field)
+  if (isExtra(change)) return pointer("part", { place, value: shown(change, own) }, field)
   const [typed, meant] = differingParts(own, model)
   if (typed === meant)
     return correction("other-value", { place, value: code(JSON.stringify(own)), meant: code(JSON.stringify(model)) })
   // A word that the value has twice, such as a star in a schedule, does not say where the mistake is.
   const isPart = unit !== "field" || (typed !== plainText(own) && ` ${plainText(own)}`.split(` ${typed}`).length <= 2)
   if (typed === "" && meant !== "") return ofMissingPart(place, meant, text)
-  if (typed !== "" && meant === "") return pointer("extra", { place, value: code(typed) }, typed)
+  if (typed !== "" && meant === "") return pointer("part", { place, value: code(typed) }, typed)
   if (typed.length > quoteMax) return ofLongValue(place, typed, meant)
   if (isPart && typed !== "")
     return isKnown(meant, typed, text)

@@ -1,5 +1,6 @@
 import { Flag, RotateCcw } from "lucide-react"
 import { useState, type ReactNode } from "react"
+import { useStore } from "zustand"
 import type { GoalReport, ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import type { Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { retryMark } from "../../../teaching/lessons/rewind.ts"
@@ -20,6 +21,7 @@ import { PaceButton, TaskActions } from "./task-actions.tsx"
 import { TaskEditor, WrittenYaml } from "./task-editor.tsx"
 import { TaskFeedback } from "./task-feedback.tsx"
 import { rewind } from "./runner/step-actions.ts"
+import { activeDraft } from "../../tools/editor/draft.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -112,6 +114,9 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
   const { state, openedAt, holdsSince, decidedAt, within, stable, openingStep } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
+  const { store, work } = useStore(activeDraft)
+  const wasRefused = useStore(store, ({ applied }) => work !== undefined && Boolean(applied?.finished.exit))
+  const isPending = (stage === "checking" || stage === "settling") && !wasRefused
   const text = (): string => {
     if (state === "passed")
       return within === undefined
@@ -127,7 +132,7 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
     if (holdsSince !== undefined && stable === 0 && within === undefined) return t("lesson>check>checking")
     if (holdsSince !== undefined && now - holdsSince > stable) return t("lesson>check>unbroken") + left
     return holdsSince === undefined
-      ? t(`lesson>check>${stage === "checking" || stage === "settling" ? stage : "open"}`) + left
+      ? t(`lesson>check>${isPending ? stage : "open"}`) + left
       : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })
   }
   return (

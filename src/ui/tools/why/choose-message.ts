@@ -89,7 +89,9 @@ function slipMessage(
 ): Message {
   const text = causesText([reason])
   const { source: kind, text: advice = "" } = others.find(({ source }) => source.endsWith("advice")) ?? {}
-  const isNamed = kind === "advice" && advice !== "" && terms.some((term) => spaced(advice).includes(spaced(term)))
+  // Advice may have the same number for another reason.
+  const isNamed =
+    kind === "advice" && terms.some((term) => /[a-z]/i.test(term) && spaced(advice).includes(spaced(term)))
   if (isNamed || others.some(({ source }) => source === "review")) return { source: "finding", text }
   return hasCorrection ? { source: "correction", text } : { source: "slip", text: `${text} ${advice}`.trim() }
 }

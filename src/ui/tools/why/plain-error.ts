@@ -5,16 +5,24 @@ const lengthMax = 200
 const fieldError =
   /(?:^|\s)[\w./[\]-]*?(\w+)(?:\[[^\]]*\])?: (Required value|Invalid value|Unsupported value|Duplicate value|Not found|Forbidden)(?:: (.*))?/
 const value = /^("(?:[^"\\]|\\.)*"|\S*?[[{].*[\]}]|[^:]*)(?:: (.*))?$/
-/** What kubectl puts before the API server's reason. */
-const prefixes = /^(error: |Error from server( \(\w+\))?: |error when \w+ "[^"]*": |\S+ "[^"]*" is forbidden: )+/i
+/** What kubectl or Docker puts before the server's reason. */
+const prefixes =
+  /^(error: |docker: |Error response from daemon: |Error from server( \(\w+\))?: |error when \w+ "[^"]*": |\S+ "[^"]*" is forbidden: )+/i
 
 const isReadable = (text: string): boolean => text !== "" && text.length <= lengthMax && !/[{}\\…]/.test(text)
 
 /** The point of an error of kubectl or the API server, as a sentence. Undefined if it cannot be picked out. */
 export function plainError(t: Text, error: string): string | undefined {
+  const unit = /^Job for (\S+)\.service failed/.exec(error)?.[1]
+  if (unit) return t("why>error>unit", { unit })
+  const image = /^Unable to find image '(.+?)' locally.*(pull access denied|not found)/s.exec(error)?.[1]
+  if (image) return t("why>error>image", { image })
   const [, field, problem, rest = ""] = fieldError.exec(error) ?? []
   if (field === undefined) {
-    const reason = error.trim().replace(prefixes, "").replace(/\.$/, "")
+    const reason = error
+      .trim()
+      .replace(prefixes, "")
+      .replace(/\.?( (See|Run) ['"].*--help.*)?$/, "")
     return isReadable(reason) && !reason.includes("\n") ? t("why>error>other", { reason }) : undefined
   }
   // A rule about a whole object quotes no value.

@@ -23,7 +23,7 @@ interface Search {
 }
 
 /** After this time the report goes without the slip, and the next question resumes the search. */
-const timeoutMillis = 6_000
+const timeoutMillis = 10_000
 
 /** Each session's latest search. */
 const searches = new WeakMap<SessionState, Search>()

@@ -161,7 +161,9 @@ function whyFilteredOut(ctx: EvalContext, list: Part): readonly Statement[] {
   // Others have passed, and this one may be right as it is.
   return statementsOf(ctx, { term: culprit.term, desired: culprit.desired }).map(({ should, ...statement }) => ({
     ...statement,
-    found: should ? `${statement.found}, and would have to ${should} to match` : statement.found,
+    found: should
+      ? `${statement.found}, and ${should === "not be" ? "so does not" : `would have to ${should} to`} match`
+      : statement.found,
   }))
 }
 
