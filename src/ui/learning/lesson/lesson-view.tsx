@@ -42,7 +42,9 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   const revisited = revisit?.from === part ? revisit.to : undefined
   useStepExperiment(lesson, revisited ?? part, record.attempts)
 
+  const [lookedBackFrom, setLookedBackFrom] = useState<Part>()
   const scrollTo = (index: number): void => {
+    setLookedBackFrom(part)
     const element = reader.current?.querySelector<HTMLElement>(`[data-part="${index}"]`) ?? null
     element?.focus({ preventScroll: true })
     scrollIntoView(element)
@@ -68,6 +70,7 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
         {...languageAttributes(lesson.language)}
         className={`lesson-text flex min-h-0 flex-col outline-none ${isSolved ? "[--tint:var(--ready)]" : ""}`}
         data-lesson
+        data-looks-back={lookedBackFrom === part || undefined}
         data-testid="lesson-text"
       >
         <ReadingArea>
