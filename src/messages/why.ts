@@ -211,7 +211,7 @@ export const whyMessages = {
     syntax: "This is not valid YAML. Check the indentation, colons and quotes here and in the line above.",
     line: "The API server cannot read this value.",
     manifest: "The API server refused this manifest.",
-    command: "Your last command failed.",
+    command: "Your last change failed. Its error is under Details.",
   },
   checkedTitle: "No problem found in these checks",
   checked: checkedMessages,

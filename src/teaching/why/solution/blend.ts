@@ -1,6 +1,7 @@
 // Mixes the learner's version of an object or a file with the model solution's, one difference at a time.
 import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
 import { text, textAt } from "../../../core/base/json-path.ts"
+import { isNear } from "../../../core/base/spelling.ts"
 
 interface Position {
   /** Unique within the two versions. */
@@ -100,6 +101,7 @@ export function partnersOf(own: readonly Json[], model: readonly Json[]): readon
     if (equalJson(a, b)) return 3
     const score = overlap(ownFacts[i] ?? [], modelFacts[j] ?? [])
     if (isObject(a) && isObject(b)) return labelOf(a) !== "" && labelOf(a) === labelOf(b) ? score + 1 : score
+    if (typeof a === "string" && typeof b === "string" && isNear(a.trim(), b.trim())) return Math.max(score, 0.5)
     // A text of one line has an empty one after it.
     if (i === 0 && j === 0 && own.length === 2 && model.length === 2 && own[1] === "") return 0.5
     return ownFacts[i]?.[0] === modelFacts[j]?.[0] || score >= 0.5 ? score : 0

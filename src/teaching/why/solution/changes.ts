@@ -63,12 +63,12 @@ export function withChanges(subject: Subject, changes: readonly Change[]): Json 
 }
 
 /** Whether the difference is there only because the learner has left something as it was. */
-export function isUntouched({ subject, path, own }: Change): boolean {
+export function isUntouched({ subject, path, unit, own }: Change): boolean {
   if (equalJson(subject.opening, subject.own)) return true
   if (subject.opening === undefined) return false
   return !changesIn({ ...subject, model: subject.opening } as Subject).some(
     (edit) =>
-      (path.startsWith(edit.path) || edit.path.startsWith(path)) && (edit.path !== path || equalJson(edit.own, own)),
+      (path.startsWith(edit.path) || edit.path.startsWith(path)) && (edit.path !== path || (edit.unit === "field" && unit !== "field") || equalJson(edit.own, own)),
   )
 }
 

@@ -1,5 +1,5 @@
 import { Undo2 } from "lucide-react"
-import { useEffect, useState, type ReactNode } from "react"
+import { useCallback, useEffect, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import { givesAway } from "../../../teaching/lessons/giveaways.ts"
 import type { LessonState } from "../../../teaching/lessons/lesson-state.ts"
@@ -11,6 +11,7 @@ import { onInput } from "../../cluster/engine/connection.ts"
 import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { scrollIntoView } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
+import { recordHelp } from "../../tools/coach/ask.ts"
 import { useGoalReport } from "../../tools/why/use-goal-report.ts"
 import { Button } from "../../widgets/button.tsx"
 import { restartStep } from "./runner/step-actions.ts"
@@ -61,6 +62,7 @@ export function TaskFeedback({
   const report = useGoalReport(question, isNeeded)
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
+  const countAsHint = useCallback(() => recordHelp(name), [name])
 
   function messages(): readonly Message[] {
     if (state === "waiting") {
@@ -70,7 +72,7 @@ export function TaskFeedback({
     if (stage !== "settled" && !(isAsked && isUnmet && state === "open")) return []
     if (!report) return [{ source: "waiting", text: t("why>goal>checking") }]
     const ofGoal = goalMessages(t, why, report).map((message) =>
-      givesAway(message.text, report.valuesToFind ?? []) ? { ...message, hintFor: name } : message,
+      givesAway(message.text, report.valuesToFind ?? []) ? { ...message, onShown: countAsHint } : message,
     )
     return [...ofGoal, { source: "fallback", text: isAsked ? t("lesson>check>whyUnknown") : "" }]
   }

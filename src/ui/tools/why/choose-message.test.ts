@@ -46,7 +46,7 @@ test("the other messages are details, unless they are about an older text", () =
 
 test("raw output is never the message", () => {
   const causes = [reason("review/failed", { error: json }, "")]
-  expect(choose("Do.", { causes })?.shown).toMatchObject({ text: "Your last command failed.", output: json })
+  expect(choose("Do.", { causes })?.shown).toMatchObject({ text: "Your last change failed. Its error is under Details.", output: json })
 })
 
 test.each([

@@ -39,8 +39,8 @@ export interface Message {
   readonly text: string
   /** A program's own words, which are never the message itself. */
   readonly output?: string | undefined
-  /** The goal of which it gives away a value. */
-  readonly hintFor?: string
+  /** Called when it comes into view. */
+  readonly onShown?: () => void
 }
 
 export interface Choice {

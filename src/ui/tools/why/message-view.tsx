@@ -2,7 +2,6 @@ import { ChevronRight } from "lucide-react"
 import { useEffect, useState, type ReactNode } from "react"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
-import { recordHelp } from "../coach/ask.ts"
 import type { Choice, Message } from "./choose-message.ts"
 
 interface Props {
@@ -39,10 +38,8 @@ export function MessageView({ choice: { shown, others }, children }: Props): Rea
   )
 }
 
-function MessageText({ message: { text, hintFor } }: { readonly message: Message }): ReactNode {
-  useEffect(() => {
-    if (hintFor !== undefined) recordHelp(hintFor)
-  }, [hintFor])
+function MessageText({ message: { text, onShown } }: { readonly message: Message }): ReactNode {
+  useEffect(() => onShown?.(), [onShown])
   return <TextWithCode text={text} />
 }
 

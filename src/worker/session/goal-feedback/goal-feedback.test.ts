@@ -235,6 +235,8 @@ test("Check finds a slip in a command that is not known to change anything", asy
   expect((await ask(page, { ...question, wantsComparison: true }))?.slip?.reason.about).toMatchObject({
     meant: "`reports`",
   })
+  await reportAfter(page, run("git init --reports"), until(95))
+  expect((await ask(page, { ...question, wantsComparison: true }))?.causes).toMatchObject([{ say: "review/failed" }])
 })
 
 test("a lesson with a hidden step still reviews what the learner did after it", async () => {

@@ -1,6 +1,7 @@
 // When a learner is told why a goal is not met is decided only here.
 import { minutes, never, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
+import { outcomeOf } from "../../../world/cluster/outcomes.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalDiagnosis, GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
@@ -11,7 +12,7 @@ import { replayPassedTest } from "./passed-trial.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { ShownTrials } from "./shown-trials.ts"
 import { endOfSteps, taskStart } from "./task-start.ts"
-import { compareWithLesson, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
+import { compareWithLesson, failedVariant, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
 
@@ -81,12 +82,8 @@ export class GoalFeedback {
       ...this.#diagnose(run, goal, question, retested),
       ...(retested === undefined && this.#latestTrial(goal.name)),
     })
-    const compared = async (report: GoalReport): Promise<GoalReport> => ({
-      ...report,
-      ...(question.task && (await compareWithLesson(this.#state, question.task, goal.name, inputs))),
-    })
     // A task's time limit can pass before the learner gets to it. An attack, which has no `given`, is itself the attempt.
-    if (isOver) return question.given && !hasAnswered(inputs) ? silence : compared(settled())
+    if (isOver) return question.given && !hasAnswered(inputs) ? silence : this.#compared(settled(), question, inputs)
     if (goal.state === "failed") return hasAnswered(inputs) ? settled() : symptom()
     const attempt = latestAttempt(inputs, question.given ?? [])
     const change = attempt ?? latestAttempt(inputs, [])
@@ -94,11 +91,22 @@ export class GoalFeedback {
     if (!attempt && (await this.#isTakingEffect(change, goal))) return this.#settling(goal.name)
     if (attempt) {
       const report = await this.#onceSettled(attempt, goal, settled)
-      return report.stage === "settled" ? compared(report) : report
+      return report.stage === "settled" ? this.#compared(report, question, inputs) : report
     }
-    const report = goal.why === "" ? symptom() : silence
-    // Not every attempt is recognized as one, so Check compares in any case.
-    return question.wantsComparison ? compared(report) : report
+    return this.#beforeAttempt(goal.why === "" ? symptom() : silence, question, inputs)
+  }
+
+  /** Not every attempt is recognized as one, so a lesson's Check looks at any command. */
+  async #beforeAttempt(report: GoalReport, question: GoalQuestion, inputs: readonly Input[]): Promise<GoalReport> {
+    const { now, local } = this.#state.history
+    const last = inputs.findLast(({ body }) => body.type.startsWith("terminal/"))
+    if (!question.task || !question.wantsComparison || !last) return report
+    if (outcomeOf(local.kernel, last) === undefined && now < last.at + settlingMin) return checking
+    return this.#compared({ ...report, causes: failedVariant(local.kernel, question.task, last) }, question, inputs)
+  }
+
+  async #compared(report: GoalReport, { task, goal }: GoalQuestion, inputs: readonly Input[]): Promise<GoalReport> {
+    return task ? { ...report, ...(await compareWithLesson(this.#state, task, goal, inputs)) } : report
   }
 
   /** A finished task of a lesson has nothing left to give away. */

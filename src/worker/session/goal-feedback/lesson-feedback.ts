@@ -1,11 +1,13 @@
 // Answers the page's question about an attempt at a lesson's task, without making the learner wait for long.
+import { textAt } from "../../../core/base/json-path.ts"
 import { micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
-import { hasAnswered } from "../../../teaching/coach/attempts.ts"
+import { hasAnswered, isGiven } from "../../../teaching/coach/attempts.ts"
 import { valuesToFind } from "../../../teaching/lessons/giveaways.ts"
 import { groupAt } from "../../../teaching/lessons/lesson-state.ts"
-import type { LessonTask } from "../../../teaching/lessons/task-text.ts"
+import { givenCode, type LessonTask } from "../../../teaching/lessons/task-text.ts"
+import type { Reason } from "../../../teaching/why/contract.ts"
 import type { Slip } from "../../../teaching/why/solution/slip.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
@@ -14,6 +16,7 @@ import type { GoalReport } from "../../protocol/scenario.ts"
 import type { SessionState } from "../session-state.ts"
 import { unlessBroken } from "./difference-search.ts"
 import { findSlip, findTypo, resemblesSolution } from "./lesson-comparison.ts"
+import { failureOf } from "./review-commands.ts"
 
 interface Search {
   readonly goal: string
@@ -43,6 +46,15 @@ export async function compareWithLesson(
     ((canTry && (await slipIn(state, task, goal, inputs))) || findTypo(inputs, task))
   const entered = inputs.flatMap(({ body }) => Object.values(body).filter((value) => typeof value === "string"))
   return { valuesToFind: valuesToFind(task, entered.join(" ")), ...(slip && { slip }) }
+}
+
+/** Other errors, such as a timeout, may be what the learner was looking for. */
+const usageError = /not simulated|unknown|unrecognized|invalid|usage/i
+
+/** The error of the learner's last command, if that was their version of one of the solution's. */
+export function failedVariant(kernel: Kernel, task: LessonTask, last: Input): readonly Reason[] {
+  const isOwn = !isGiven(last, givenCode(task)) && resemblesSolution(last, task)
+  return isOwn ? failureOf(kernel, last).filter(({ about }) => usageError.test(textAt(about, "error"))) : []
 }
 
 async function slipIn(

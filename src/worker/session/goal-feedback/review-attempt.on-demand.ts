@@ -1,3 +1,3 @@
 export { withReview } from "./review-attempt.ts"
 export { reportOnCheck } from "./task-feedback.ts"
-export { compareWithLesson } from "./lesson-feedback.ts"
+export { compareWithLesson, failedVariant } from "./lesson-feedback.ts"

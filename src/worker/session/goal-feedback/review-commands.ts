@@ -36,7 +36,12 @@ export function failedChange(kernel: Kernel, inputs: readonly Input[], given: re
   if (last?.body.type !== "terminal/line" || (isGiven(last, given) && !/ -[fk] /.test(last.body.line))) return []
   // The error may be that of another command in the line, such as a test of the change.
   const isFinal = changes(commandsIn(last.body.line).at(-1)?.join(" ") ?? "")
-  const printed = (isFinal ? (errorOf(kernel, last.body.run) ?? "") : "").replaceAll(noise, "")
+  return isFinal ? failureOf(kernel, last) : []
+}
+
+/** The error that a command has printed. */
+export function failureOf(kernel: Kernel, { body }: Input): readonly Reason[] {
+  const printed = (body.type === "terminal/line" ? (errorOf(kernel, body.run) ?? "") : "").replaceAll(noise, "")
   const error = printed
     .slice(Math.max(0, printed.search(/^error/im)))
     // kubectl quotes the whole patch or object before the reason.

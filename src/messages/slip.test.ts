@@ -1,12 +1,12 @@
 import { expect, test } from "vitest"
-import type { JsonObject } from "../../../core/base/json.ts"
-import { openCatalogue } from "../../../messages/catalogue.ts"
-import { causesText } from "../../../messages/explanation-text.ts"
-import { changesIn } from "./changes.ts"
-import { argumentChanges, missingFlags, redirectChanges, stepsOf } from "./commands.ts"
-import type { Mistake } from "./mistake.ts"
-import { describeSlip } from "./slip.ts"
-import type { Subject } from "./subjects.ts"
+import type { JsonObject } from "../core/base/json.ts"
+import { openCatalogue } from "./catalogue.ts"
+import { causesText } from "./explanation-text.ts"
+import { changesIn } from "../teaching/why/solution/changes.ts"
+import { argumentChanges, missingFlags, redirectChanges, stepsOf } from "../teaching/why/solution/commands.ts"
+import type { Mistake } from "../teaching/why/solution/mistake.ts"
+import { describeSlip } from "../teaching/why/solution/slip.ts"
+import type { Subject } from "../teaching/why/solution/subjects.ts"
 
 openCatalogue()
 
@@ -40,6 +40,7 @@ test.each([
   [{ schedule: "* 2 * * *" }, { schedule: "0 2 * * *" }, "", "is `* 2 * * *`, which does not work"],
   [{ args: ["sleep 9"] }, { args: ["sleep", "9"] }, "", 'is `["sleep 9"]`, but should be `["sleep","9"]`'],
   [{ resources: ["pods", "pods/logs"] }, { resources: ["pods"] }, "pods/log", "Did you mean `pods/log`?"],
+  [{ file: "errors\nlogs\nready" }, { file: "errors\nlog\nready" }, "", "has `logs` in place of `log`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "list", "lacks `list`"],
   [{ verbs: ["get"] }, { verbs: ["get", "list"] }, "", "Something is missing from `verbs`"],
   [
