@@ -83,6 +83,10 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   const isCollection = typeof level.value[key] === "object"
   if (outer >= 0 && (isCollection || !levels[outer]?.value[key]))
     return `\`${key}\` belongs beside \`${levels[outer + 1]?.name}\`, not inside it.`
+  const parent = levels.at(-2)
+  const namesake = parent && enter(parent, "containers", 0)?.struct.field(level.name)
+  if (namesake?.is === "struct" && namesake.field(key))
+    return `\`${key}\` belongs in a container's \`${level.name}\`, and this one is the Pod's.`
   const homes = homesBelow(level.struct, key).map((home) => `\`${home.join(".")}\``)
   const isClear = homes.length > 0 && homes.length <= homesMax
   if (isClear) return `\`${key}\` is not a field here. It belongs under ${homes.join(" or ")}.`

@@ -49,6 +49,7 @@ test.each([
   ["image: nginx", "resources: {limits: {cpu: 1}", "Line 14 lacks a closing `}`."],
   ["image: nginx", "args: [a]]", "Line 14 ends in a bracket"],
   ["image: nginx", "env: [{name: A value: b}]", "Line 14 needs a comma"],
+  ["dnsPolicy: Default", "securityContext: {allowPrivilegeEscalation: false}", "in a container's `securityContext`"],
   ["replicas", "colour", "`spec` has no field `colour`."],
   ["  replicas: 2", "  containers: []", "It belongs under `template.spec`."],
   ["- containerPort", "  containerPort", "`ports` is a list."],

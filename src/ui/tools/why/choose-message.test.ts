@@ -46,7 +46,10 @@ test("the other messages are details, unless they are about an older text", () =
 
 test("raw output is never the message", () => {
   const causes = [reason("review/failed", { error: json }, "")]
-  expect(choose("Do.", { causes })?.shown).toMatchObject({ text: "Your last change failed. Its error is under Details.", output: json })
+  expect(choose("Do.", { causes })?.shown).toMatchObject({
+    text: "Your last change failed. Its error is under Details.",
+    output: json,
+  })
 })
 
 test.each([
@@ -63,6 +66,7 @@ test.each([
   ["Job for haproxy.service failed because the control process exited", "`haproxy` failed to start."],
   ["Unable to find image 'a:latest' locally docker: pull access denied for a", "There is no image `a:latest`."],
   ["docker: Error response from daemon: Conflict. See 'docker run --help'.", "That failed: Conflict."],
+  ["src refspec master does not match any failed to push some refs", "There is no branch `master`."],
   ["spec.containers[1].image: Required value", "`image` is missing."],
   ['spec.containers[0].volumeMounts[0].name: Not found: "log"', '`name` refers to "log", which is not defined.'],
   ["spec.ports[0].port: Invalid value: 0: must be between 1 and 65535", "`port` is not valid: must be between 1"],

@@ -17,6 +17,8 @@ export function plainError(t: Text, error: string): string | undefined {
   if (unit) return t("why>error>unit", { unit })
   const image = /^Unable to find image '(.+?)' locally.*(pull access denied|not found)/s.exec(error)?.[1]
   if (image) return t("why>error>image", { image })
+  const branch = /src refspec (\S+) does not match/.exec(error)?.[1]
+  if (branch) return t("why>error>branch", { branch })
   const [, field, problem, rest = ""] = fieldError.exec(error) ?? []
   if (field === undefined) {
     const reason = error
