@@ -68,7 +68,8 @@ export function isUntouched({ subject, path, unit, own }: Change): boolean {
   if (subject.opening === undefined) return false
   return !changesIn({ ...subject, model: subject.opening } as Subject).some(
     (edit) =>
-      (path.startsWith(edit.path) || edit.path.startsWith(path)) && (edit.path !== path || (edit.unit === "field" && unit !== "field") || equalJson(edit.own, own)),
+      (path.startsWith(edit.path) || edit.path.startsWith(path)) &&
+      (edit.path !== path || (edit.unit === "field" && unit !== "field") || equalJson(edit.own, own)),
   )
 }
 
