@@ -32,6 +32,7 @@ const price = ({ settings }: Frame, cents: number): string =>
   `${symbols[settings["CURRENCY"] ?? ""] ?? ""}${(cents / 100).toFixed(2)}`
 
 function document({ settings, version, hostName, api }: Frame, navigation: string, content: string): string {
+  const server = hostName === "" ? `site ${version}` : `web ${version} on ${hostName}`
   const name = escapeHtml(settings["SHOP_NAME"] ?? "")
   return `<!doctype html>
 <html lang="en">
@@ -44,7 +45,7 @@ function document({ settings, version, hostName, api }: Frame, navigation: strin
 <main>
 ${content}
 </main>
-<footer><span>web ${escapeHtml(`${version} on ${hostName}`)}</span> <span>${escapeHtml(api ?? "")}</span></footer>
+<footer><span>${escapeHtml(server)}</span> <span>${escapeHtml(api ?? "")}</span></footer>
 </body>
 </html>
 `
@@ -81,6 +82,14 @@ export function productGrid(frame: Frame, products: readonly Product[]): string 
   )
   const headline = escapeHtml(frame.settings["BANNER"] || (releases[frame.version] ?? defaultLook).headline)
   return `<h1>${headline}</h1>\n<ul class="products">\n${cards.join("\n")}\n</ul>`
+}
+
+/** The shop as one static page. It has no cart, and does not know which Pod serves it. */
+export function staticPage(version: string, products: readonly Product[]): string {
+  const frame: Frame = { settings: { SHOP_NAME: "Stargazer", CURRENCY: "USD" }, version, hostName: "" }
+  const cards = products.map((each) => `<li>${picture(each)}${each.name} <b>${price(frame, each.cents)}</b></li>`)
+  const { headline } = releases[version] ?? defaultLook
+  return document(frame, "", `<h1>${headline}</h1>\n<ul class="products">\n${cards.join("\n")}\n</ul>`)
 }
 
 export const productPage = (frame: Frame, product: Product): string =>
