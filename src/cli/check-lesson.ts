@@ -4,7 +4,7 @@ import type { Problem as FieldProblem } from "../core/base/shape/shape.ts"
 import { attemptsIn, isSolution, runAttempts, type Attempt } from "../teaching/lessons/check/attempts.ts"
 import { checkEvidence, evidenceFile, readEvidence } from "../teaching/lessons/check/evidence.ts"
 import type { Observer } from "../teaching/lessons/check/observer.ts"
-import type { ExperimentStep, Lesson } from "../teaching/lessons/contract.ts"
+import type { Case, ExperimentStep, Lesson } from "../teaching/lessons/contract.ts"
 import { goalsIn } from "../teaching/lessons/lesson-state.ts"
 import { readLesson, readTranslations } from "../teaching/lessons/read/lesson.ts"
 import { frontMatterOf } from "../teaching/lessons/read/split.ts"
@@ -22,6 +22,10 @@ import { checkLab } from "./check-lab.ts"
 import { checkExperiment } from "../world/experiments/check-experiment.ts"
 import { problemInExperiment } from "../teaching/lessons/read/experiment.ts"
 import { failingIfEndless } from "./check-endless.ts"
+import { checkCase } from "../teaching/lessons/check/cases.ts"
+
+/** The value of `--only` that checks the cases. */
+const casesName = "cases"
 
 export interface CheckOptions extends Pick<Observer, "onCommand"> {
   readonly seeds: number
@@ -51,7 +55,9 @@ function checkFolder(folder: string, { seeds, only, verbose, onCommand, pauseSec
   ]
   for (const error of errors) console.error(error)
   if ("problems" in lesson || errors.length > 0) return 2
-  const unknown = only?.find((name) => name !== literalName && !all.some(({ file }) => file === name))
+  const unknown = only?.find(
+    (name) => name !== literalName && name !== casesName && !all.some(({ file }) => file === name),
+  )
   if (unknown !== undefined) throw new CliError(`--only ${unknown}: ${folder} has no such attempt`)
 
   const text = files["lesson.md"] ?? ""
@@ -95,6 +101,8 @@ function checkFolder(folder: string, { seeds, only, verbose, onCommand, pauseSec
   const experimentErrors = lesson.steps.flatMap((step) =>
     step.type === "experiment" && only === undefined ? checkExperimentStep(folder, step, seeds) : [],
   )
+  const cases = (only?.includes(casesName) ?? true) ? (lesson.cases ?? []) : []
+  const caseErrors = cases.flatMap((each) => printCaseCheck(each, verbose))
   const isLiteralAsked = only?.includes(literalName) ?? false
   // After a failed attempt, the literal learner would mostly repeat its error.
   const playsLiterally = isLiteralAsked || (only === undefined && bySeed.flat().every((failure) => failure === ""))
@@ -102,7 +110,20 @@ function checkFolder(folder: string, { seeds, only, verbose, onCommand, pauseSec
   for (const trap of traps) warnings.add(lessonProblemText(folder, trap))
   for (const warning of warnings) console.error(warning)
   if (isLiteralAsked && traps.length > 0) return 1
-  return [...bySeed.flat(), ...(staleClaims ?? []), ...experimentErrors].some((failure) => failure !== "") ? 1 : 0
+  return [...bySeed.flat(), ...(staleClaims ?? []), ...experimentErrors, ...caseErrors].some(
+    (failure) => failure !== "",
+  )
+    ? 1
+    : 0
+}
+
+/** Returns the errors. */
+function printCaseCheck(checked: Case, verbose: boolean | undefined): readonly string[] {
+  const errors = checkCase(checked, verbose ? console.log : undefined)
+  const name = `case ${checked.question.id}`.padEnd(32)
+  console.log(errors.length === 0 ? `  ✓ ${name} holds` : `  ✗ ${name} must hold`)
+  for (const error of errors) console.log(`      ${error}`)
+  return errors
 }
 
 /** Prints the result, and returns the errors. */

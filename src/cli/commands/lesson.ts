@@ -38,7 +38,7 @@ export const lessonCommand: Command = {
                A literal learner then does only what the tasks say, and warns where it gets stuck
   --seeds N    Number of seeds to check (default: 5)
   --only FILE  Run only this attempt, such as solve.txt; can be repeated. "--only literal" runs the
-               literal learner, and fails if it warns
+               literal learner, and fails if it warns. "--only cases" checks the cases
   --pause N    Let N simulated seconds pass before each question and task, as a slow reader would
   --verbose    Print each command, its output, the values in the text and the panels
 

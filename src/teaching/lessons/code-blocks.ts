@@ -15,3 +15,7 @@ export const codeOf = (step: Step): readonly CodeBlock[] =>
 /** The arguments by which kubectl finds the object that a task edits. */
 export const targetOf = ({ object, namespace }: EditedObject): string =>
   namespace === undefined ? object : `${object} -n ${namespace}`
+
+/** One command a line, except for continued lines. A block with a heredoc runs as a whole. */
+export const commandsIn = (text: string): readonly string[] =>
+  text.includes("<<") ? [text] : text.split(/(?<!\\)\n/).filter((line) => line.trim() !== "")

@@ -139,6 +139,14 @@ export interface StepPage {
   readonly autoRefresh: boolean
 }
 
+/** A fact of the cluster that a step's text states. Only `lesson check` evaluates it. */
+export interface Assertion {
+  readonly expression: Expression
+  /** Whether it must hold until the learner moves on, and not only when the step opens. */
+  readonly isLasting: boolean
+  readonly line: number
+}
+
 /** One step of a lesson. Steps are shown in order. */
 export type Step = {
   /** The diagram view to switch to when the step opens. */
@@ -147,6 +155,7 @@ export type Step = {
   readonly browser?: StepPage
   /** The ids of the panels that are shown from this step on. */
   readonly panels?: readonly string[]
+  readonly assertions?: readonly Assertion[]
 } & (
   | { readonly type: "words"; readonly blocks: readonly Block[] }
   /** A named point in time that the learner can rewind to. */
@@ -246,6 +255,17 @@ export interface Prediction {
   readonly truth: string | Value
 }
 
+/** A question about a cluster that the learner has not seen. It is no step, and earns no point. */
+export interface Case {
+  readonly question: Prediction
+  /** The experiment that produces the evidence. Its rows, if it names any, are drawn. */
+  readonly source: ExperimentSource
+  /** They run when the experiment has ended, and are shown with their output. */
+  readonly commands: readonly string[]
+  /** A part of that output on which the answer depends. */
+  readonly prints: string
+}
+
 export interface Lesson {
   readonly id: string
   readonly title: string
@@ -277,6 +297,8 @@ export interface Lesson {
   /** The ids of the tasks of the task bank that review it. They take the place of `recap`. */
   readonly review?: readonly string[] | undefined
   readonly steps: readonly Step[]
+  /** The first one ends the lesson, and the others come up for review. */
+  readonly cases?: readonly Case[]
   /**
    * The script that the scenario runner executes in the lesson's cluster: the lesson's goals, its initial manifests and
    * any timeline of faults.

@@ -69,6 +69,7 @@ export class HeadlessCluster {
   readonly #limit: WorkLimit | undefined
   #lines = 0
   #events = 0
+  #onTick: (() => void) | undefined
 
   /** Creates a new cluster, or resumes one from a checkpoint. */
   constructor(
@@ -150,8 +151,20 @@ export class HeadlessCluster {
     return `${runState?.goals.get(goal)?.why ?? ""} ${finding?.text ?? ""}`.trim()
   }
 
+  /** Sets or removes a function that is called as time passes, ten times in a simulated second. */
+  watch(onTick: (() => void) | undefined): void {
+    this.#onTick = onTick
+  }
+
   run(time: Micros): void {
-    this.#events += this.#world.run((this.now + time) as Micros)
+    const end = (this.now + time) as Micros
+    while (this.#onTick && this.now + period < end) this.#runTo((this.now + period) as Micros)
+    this.#runTo(end)
+  }
+
+  #runTo(time: Micros): void {
+    this.#events += this.#world.run(time)
+    this.#onTick?.()
   }
 
   /** Runs until `holds` returns true, checking at intervals of `every`. Returns false if `within` passes first. */
@@ -159,7 +172,7 @@ export class HeadlessCluster {
     const end = this.now + within
     while (!holds()) {
       if (this.now >= end) return false
-      this.#events += this.#world.run(nextOnGrid(0 as Micros, every, this.now))
+      this.#runTo(nextOnGrid(0 as Micros, every, this.now))
     }
     return true
   }

@@ -105,3 +105,15 @@ export const failedRun = (values: SettingValues, problems: readonly string[]): E
   readouts: [],
   goals: [],
 })
+
+export interface CommandOutput {
+  readonly line: string
+  readonly output: string
+}
+
+/** What a run shows to someone who is to explain it. */
+export interface RunEvidence {
+  /** Absent unless the experiment names its rows. */
+  readonly chart?: { readonly drawing: Drawing; readonly axis: Interval }
+  readonly transcript: readonly CommandOutput[]
+}

@@ -14,7 +14,7 @@ import { historyOfRun } from "../history/read-history.ts"
 import type { RunnerState } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
 import type { RowSources } from "./authored-rows.ts"
-import type { ExperimentRun, FigureRun } from "./contract.ts"
+import type { ExperimentRun, FigureRun, RunEvidence } from "./contract.ts"
 import { drawRun } from "./draw-run.ts"
 import { figureRunOf } from "./figure-run.ts"
 import { CpuRecorder } from "./cpu-spans.ts"
@@ -139,11 +139,25 @@ export class ExperimentRunner {
 
   /** The run so far, as a cluster that the sandbox can open. */
   get saved(): Saved {
-    const { recording, now } = new HeadlessCluster(this.#setup.scenario.topology, {
-      moment: this.#world.checkpoint(),
-      lines: 0,
-    })
+    const { recording, now } = this.#copy()
     return savedAt(recording, now)
+  }
+
+  /** The commands run one after another, in a copy of the cluster as it is now. */
+  evidence(commands: readonly string[]): RunEvidence {
+    const cluster = this.#copy()
+    const transcript = commands.map((line) => ({
+      line,
+      output: cluster.command(line, { shell: "reader" }).output.trimEnd(),
+    }))
+    const { plan, experiment } = this.#setup
+    if (plan.rows.length === 0) return { transcript }
+    const { actions, rows } = this.figure
+    return { transcript, chart: { drawing: { actions, rows }, axis: experiment.figure.axis } }
+  }
+
+  #copy(): HeadlessCluster {
+    return new HeadlessCluster(this.#setup.scenario.topology, { moment: this.#world.checkpoint(), lines: 0 })
   }
 
   get #runner(): RunnerState | undefined {

@@ -7,6 +7,7 @@ import { readActions, splitAtRepair, type Action } from "./actions.ts"
 import { AttemptPlayer } from "./attempt-player.ts"
 import { CheckFailure, orFailure } from "./failure.ts"
 import type { Observer } from "./observer.ts"
+import { AssertionChecker } from "./assertions.ts"
 
 const setupTimeout = minutes(5)
 const solutionTimeout = minutes(20)
@@ -51,16 +52,35 @@ export function* runAttempts(
     const cluster = typeof booted === "string" ? booted : orFailure(() => setUp(booted, lesson.script, seed))
     yield typeof cluster === "string"
       ? attempts.map(() => cluster)
-      : runAll(new AttemptPlayer(lesson, cluster), attempts, observer)
+      : runAll(lesson, new AttemptPlayer(lesson, cluster), attempts, observer)
   }
 }
 
-function runAll(player: AttemptPlayer, attempts: readonly Attempt[], observer: Observer): readonly string[] {
+function runAll(
+  lesson: Lesson,
+  player: AttemptPlayer,
+  attempts: readonly Attempt[],
+  observer: Observer,
+): readonly string[] {
   const errorOf = (attempt: Attempt): string => orFailure(() => run(player, attempt, observer))
   // The main solution goes first, because the other attempts branch off from it.
   const main = attempts.find(({ file }) => file === "solve.txt")
-  const mainError = main ? errorOf(main) : ""
+  const mainError = main ? runMain(lesson, player, main, observer) : ""
   return attempts.map((attempt) => (attempt === main ? mainError : errorOf(attempt)))
+}
+
+/** The text describes the cluster of a learner who follows it, so only the main solution tests its assertions. */
+function runMain(lesson: Lesson, player: AttemptPlayer, attempt: Attempt, observer: Observer): string {
+  const checker = new AssertionChecker(lesson)
+  const checking: Observer = {
+    ...observer,
+    onRewind: (cluster) => checker.follow(cluster),
+    onProgress(cluster, state) {
+      observer.onProgress?.(cluster, state)
+      checker.arrive(cluster, state)
+    },
+  }
+  return orFailure(() => run(player, attempt, checking)) || checker.failures.join("; ")
 }
 
 /** Runs `use` in the cluster that the lesson starts with. Returns the error if that cannot be set up. */

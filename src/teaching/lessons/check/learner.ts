@@ -153,6 +153,7 @@ export class Learner {
     this.#scriptErrorBeforeRewind = this.scriptError
     this.#stage = marked.fork()
     this.awaitSetup(mark)
+    this.#observer.onRewind?.(this.#stage)
     return true
   }
 

@@ -18,6 +18,8 @@ export interface Observer {
   readonly warn?: (message: string, quote: string) => void
   /** Called whenever the learner has moved on in the lesson. */
   readonly onProgress?: (cluster: HeadlessCluster, state: LessonState) => void
+  /** Called with the cluster in which the learner continues after a rewind. */
+  readonly onRewind?: (cluster: HeadlessCluster) => void
   /** Called when a command of a solution has ended. */
   readonly onCommand?: ((cluster: HeadlessCluster, command: RanCommand) => void) | undefined
   /** A failed scenario step, or a likely mistake in a goal. */

@@ -1,7 +1,7 @@
 import { deployOperatorCommand, isOperatorFile } from "../../../core/base/operator-file.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { singleQuoted } from "../../../machine/shell/quote.ts"
-import { codeOf, targetOf } from "../code-blocks.ts"
+import { codeOf, commandsIn, targetOf } from "../code-blocks.ts"
 import type { Lesson, Step } from "../contract.ts"
 import { readChange } from "../read/edit.ts"
 import { filledIn, isManifest } from "../expressions.ts"
@@ -68,7 +68,3 @@ export function changePatch(at: readonly string[], text: string): readonly JsonO
 /** Whether the lesson has a command of its own that uses the file. */
 const isNamedInCommand = ({ steps }: Pick<Lesson, "steps">, file: string): boolean =>
   steps.flatMap(codeOf).some(({ language, text }) => language === "console" && filledIn(text, new Map()).includes(file))
-
-/** One command a line, except for continued lines. A block with a heredoc runs as a whole. */
-const commandsIn = (text: string): readonly string[] =>
-  text.includes("<<") ? [text] : text.split(/(?<!\\)\n/).filter((line) => line.trim() !== "")

@@ -1,4 +1,12 @@
-import { diagramViews, type Attack, type Block, type Prediction, type Step, type Template } from "../contract.ts"
+import {
+  diagramViews,
+  type Attack,
+  type Block,
+  type Case,
+  type Prediction,
+  type Step,
+  type Template,
+} from "../contract.ts"
 import { isBrowserDirective, readPage } from "./browser.ts"
 import { isDirection, withDirective } from "./direction.ts"
 import { templateOf, type Markdown, type Node, type NodeOf } from "./markdown.ts"
@@ -6,6 +14,9 @@ import { blocksOf, lineOf, inlinesOf, type ReportProblem } from "./blocks.ts"
 import { isPanelsDirective, readPanelIds } from "./panels.ts"
 import { readEditedObject } from "./edit.ts"
 import { experimentSourceIn, readExperimentFile } from "./experiment.ts"
+import { isAssertDirective, readAssertions } from "./assertion.ts"
+import { commandsIn } from "../code-blocks.ts"
+import { filledIn } from "../expressions.ts"
 
 /** A step with its starting line in the file. */
 export type LocatedStep = Step & { readonly line: number }
@@ -18,6 +29,11 @@ export interface Hint {
   readonly for: string
   readonly blocks: readonly Block[]
 }
+
+export type LocatedCase = Case & { readonly type: "case"; readonly line: number }
+
+/** What a directive or a paragraph of a lesson becomes. */
+export type LessonItem = LocatedStep | Hint | LocatedCase
 
 type Directive = NodeOf<"containerDirective" | "leafDirective">
 
@@ -39,7 +55,7 @@ interface DirectiveSpec {
   readonly takes: readonly string[]
   /** Whether its lists are data, such as choices, and so not part of its text. */
   readonly hasList?: true
-  readonly read: (reading: DirectiveContext) => Step | Omit<Hint, "line">
+  readonly read: (reading: DirectiveContext) => Step | Omit<Hint, "line"> | Omit<LocatedCase, "line">
 }
 
 /** All directives, by name. */
@@ -58,33 +74,43 @@ const directives: Readonly<Record<string, DirectiveSpec>> = {
   requirement: { needs: ["goal", "title"], takes: ["edit", "at", "namespace"], read: readTask },
   attack: { needs: ["id"], takes: ["speed"], hasList: true, read: readAttack },
   experiment: { needs: ["id", "file"], takes: [], read: readExperimentStep },
+  case: { needs: ["id", "file", "answer"], takes: ["prints", "order", "last"], hasList: true, read: readCase },
   hint: { needs: [], takes: ["for"], read: ({ text, blocks }) => ({ type: "hint", for: text("for"), blocks }) },
   debrief: { needs: [], takes: [], read: ({ blocks }) => ({ type: "debrief", blocks }) },
 }
 
-/** The steps and hints of a document, in order. Markdown between directives becomes text steps. */
-export function stepsIn(source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
-  const steps: (LocatedStep | Hint)[] = []
-  let pending: { readonly fields: Pick<Step, "diagram" | "browser" | "panels">; readonly line: number } | undefined
+/** The steps, hints and cases of a document, in order. Markdown between directives becomes text steps. */
+export function stepsIn(source: Markdown, report: ReportProblem): readonly LessonItem[] {
+  const steps: LessonItem[] = []
+  let pending:
+    | { readonly fields: Pick<Step, "diagram" | "browser" | "panels" | "assertions">; readonly line: number }
+    | undefined
   for (const node of source.root.children) {
     const line = lineOf(node)
     const fields = pending?.fields
     if (isBrowserDirective(node)) pending = { fields: { ...fields, browser: readPage(node, source, report) }, line }
     else if (isPanelsDirective(node)) pending = { fields: { ...fields, panels: readPanelIds(node, report) }, line }
-    else if (isDirection(node))
+    else if (isAssertDirective(node)) {
+      const assertions = [...(fields?.assertions ?? []), ...readAssertions(node, report)]
+      pending = { fields: { ...fields, assertions }, line }
+    } else if (isDirection(node))
       pending = { fields: { ...fields, diagram: withDirective(fields?.diagram, node, source, report) }, line }
     else
       for (const step of readNode(node, source, report)) {
-        steps.push(pending && step.type !== "hint" ? { ...step, ...pending.fields } : step)
-        if (step.type !== "hint") pending = undefined
+        const isStep = step.type !== "hint" && step.type !== "case"
+        steps.push(isStep ? { ...step, ...pending?.fields } : step)
+        if (isStep) pending = undefined
       }
   }
   if (pending)
-    report(pending.line, "::panels, ::browser, ::diagram and ::callout must come before the step that they belong to")
+    report(
+      pending.line,
+      "::assert, ::panels, ::browser, ::diagram and ::callout must come before the step that they belong to",
+    )
   return steps
 }
 
-function readNode(node: Node, source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
+function readNode(node: Node, source: Markdown, report: ReportProblem): readonly LessonItem[] {
   if (node.type === "containerDirective" || node.type === "leafDirective") return readDirective(node, source, report)
   if (isBroken(node)) {
     report(lineOf(node), "invalid directive; check that its quotes and braces are closed")
@@ -97,7 +123,7 @@ function readNode(node: Node, source: Markdown, report: ReportProblem): readonly
 const isBroken = (node: Node): boolean =>
   node.type === "paragraph" && node.children[0]?.type === "text" && /^::+\w*/.test(node.children[0].value)
 
-function readDirective(node: Directive, source: Markdown, report: ReportProblem): readonly (LocatedStep | Hint)[] {
+function readDirective(node: Directive, source: Markdown, report: ReportProblem): readonly LessonItem[] {
   const line = lineOf(node)
   const spec = Object.hasOwn(directives, node.name) ? directives[node.name] : undefined
   if (!spec) {
@@ -105,7 +131,7 @@ function readDirective(node: Directive, source: Markdown, report: ReportProblem)
     return []
   }
   const { needs, read } = spec
-  const takes = node.name === "hint" ? spec.takes : [...spec.takes, "view"]
+  const takes = ["hint", "case"].includes(node.name) ? spec.takes : [...spec.takes, "view"]
   const attributes = new Map(Object.entries(node.attributes ?? {}).map(([name, value]) => [name, value ?? ""]))
   for (const name of attributes.keys())
     if (!needs.includes(name) && !takes.includes(name))
@@ -144,15 +170,34 @@ function readTask({ text, blocks, report, line }: DirectiveContext): Step {
   return { type: "check", goal: text("goal"), ...(title && { title }), ...(edit && { edit }), blocks, hints: [] }
 }
 
-function readExperimentStep({ text, blocks, report, line, source: { files } }: DirectiveContext): Step {
+/** Checks the id and the file of an experiment or a case. */
+function readSource({ text, report, line, source: { files } }: DirectiveContext): Case["source"] {
   const [id, file] = [text("id"), text("file")]
   if (!/^([a-z][a-z\d-]{0,59})?$/.test(id))
     report(line, "must start with a letter, and have at most 60 lowercase letters, digits and hyphens", "id")
   if (file !== "" && (file.includes("/") || !Object.hasOwn(files, file)))
     report(line, `there is no file ${file} beside lesson.md`, "file")
-  const source = experimentSourceIn(files, file)
+  return experimentSourceIn(files, file)
+}
+
+function readCase(context: DirectiveContext): Omit<LocatedCase, "line"> {
+  const { text, blocks } = context
+  const code = blocks.filter((block) => block.type === "code").filter(({ language }) => language === "console")
+  const prose = blocks.filter((block) => !code.some((each) => each === block))
+  return {
+    type: "case",
+    question: readPrediction({ ...context, blocks: prose }),
+    source: readSource(context),
+    commands: code.flatMap((block) => commandsIn(filledIn(block.text, new Map()))),
+    prints: text("prints"),
+  }
+}
+
+function readExperimentStep(context: DirectiveContext): Step {
+  const { text, blocks } = context
+  const source = readSource(context)
   const { settings, solution } = readExperimentFile(source)
-  return { type: "experiment", id, source, settings, solution, blocks, hints: [] }
+  return { type: "experiment", id: text("id"), source, settings, solution, blocks, hints: [] }
 }
 
 const speeds = { usual: 10, max: 1_000 } as const

@@ -3,7 +3,7 @@ import { ExpressionError } from "../../../core/cel/syntax.ts"
 import { fits } from "../../../core/cel/types.ts"
 import { firstProfile } from "../../../world/cluster/profile-ids.ts"
 import type { Expression, Files, Lesson, Problem } from "../contract.ts"
-import { stepsIn } from "./directives.ts"
+import { stepsIn, type LessonItem } from "./directives.ts"
 import type { FrontMatter } from "./front-matter.ts"
 import { readMarkdown, type Markdown } from "./markdown.ts"
 import { assembleSteps } from "./order.ts"
@@ -13,6 +13,7 @@ import type { ReportProblem } from "./blocks.ts"
 import { canonicalTag } from "../../../core/base/language.ts"
 import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { experimentProblems } from "./experiment.ts"
+import { assembleCases, caseFileProblems } from "./cases.ts"
 
 /** Collects the problems of one file. */
 export interface ProblemLog {
@@ -51,13 +52,24 @@ export function assembleLesson(
   { file, problems, report }: ProblemLog,
 ): Lesson | undefined {
   const located = stepsIn(source, report)
-  const steps = assembleSteps(located, read, report)
-  problems.push(...experimentProblems(steps))
+  const steps = assembleSteps(
+    located.filter((each) => each.type !== "case"),
+    read,
+    report,
+  )
+  const cases = assembleCases(
+    located.filter((each) => each.type === "case"),
+    report,
+  )
+  problems.push(...experimentProblems(steps), ...cases.flatMap((each) => caseFileProblems(each.source)))
   const scripted = readScript(files, file, read, steps)
   if ("problems" in scripted) return void problems.push(...scripted.problems)
   for (const { expression, line, condition } of [
     ...(source.values as readonly LocatedExpression[]),
     ...located.flatMap(conditionsOf),
+    ...steps.flatMap(({ assertions = [] }) =>
+      assertions.map((each): LocatedExpression => ({ ...each, condition: "assert" })),
+    ),
     ...Object.entries(read.head.panels ?? {}).flatMap(([id, { rows }]): LocatedExpression[] =>
       rows === undefined ? [] : [{ expression: rows, line: read.lineOf(`panels.${id}.rows`) }],
     ),
@@ -67,18 +79,19 @@ export function assembleLesson(
     else if (condition && !fits(compiled.type, "bool"))
       report(line, `must be true or false, not ${expression}`, condition)
   }
-  return problems.length > 0 ? undefined : lessonOf(read.head, steps, scripted.script)
+  if (problems.length > 0) return undefined
+  return { ...lessonOf(read.head, steps, scripted.script), ...(cases.length > 0 && { cases }) }
 }
 
 interface LocatedExpression {
   readonly expression: Expression
   readonly line: number
-  /** The attribute of a run step that it stands in. It must then be boolean. */
-  readonly condition?: "until" | "expect"
+  /** The attribute or directive that it stands in. It must then be boolean. */
+  readonly condition?: "until" | "expect" | "assert"
 }
 
 /** The expressions of a step other than those embedded in its text. */
-function conditionsOf(step: ReturnType<typeof stepsIn>[number]): readonly LocatedExpression[] {
+function conditionsOf(step: LessonItem): readonly LocatedExpression[] {
   if (step.type === "run")
     return (["until", "expect"] as const).map((condition) => ({
       expression: step[condition] ?? "true",

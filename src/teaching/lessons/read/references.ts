@@ -12,12 +12,12 @@ export function mappingIn(text: string): JsonObject {
   return isObject(value) ? value : {}
 }
 
-/** The scenario files that the `experiment` directives of a lesson.md name. */
+/** The scenario files that the `experiment` and `case` directives of a lesson.md name. */
 export function experimentFilesIn(text: string): readonly string[] {
-  if (!text.includes("::experiment")) return []
+  if (!/::(experiment|case)/.test(text)) return []
   const { root } = readMarkdown(splitLesson(text, () => undefined)?.body ?? "")
   return root.children.flatMap(
-    (node) => ("name" in node && node.name === "experiment" && node.attributes?.["file"]) || [],
+    (node) => ("name" in node && ["experiment", "case"].includes(node.name) && node.attributes?.["file"]) || [],
   )
 }
 

@@ -34,10 +34,11 @@ function markdownWarnings(file: string, text: string): readonly Problem[] {
 }
 
 /** The predictions whose answer can be guessed, or whose choices cannot be shuffled. `text` is the lesson.md. */
-export const predictionWarnings = ({ steps }: Lesson, text: string): readonly Problem[] =>
-  steps.flatMap((step) => {
+export const predictionWarnings = ({ steps, cases = [] }: Lesson, text: string): readonly Problem[] =>
+  [...steps, ...cases.map(({ question }) => question)].flatMap((step) => {
     if (step.type !== "predict") return []
-    const line = text.split("\n").findIndex((each) => each.includes("predict{") && each.includes(`#${step.id} `)) + 1
+    const line =
+      text.split("\n").findIndex((each) => /(predict|case)\{/.test(each) && each.includes(`#${step.id} `)) + 1
     return choiceWarnings(step, steps).map((message) => ({
       file: "lesson.md",
       line: Math.max(1, line),

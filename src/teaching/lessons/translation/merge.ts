@@ -13,7 +13,7 @@ export const isDirective = (node: Node): node is Directive =>
 
 /** These directives have no text, so a translation leaves them out. */
 export const isStaging = (node: Node): boolean =>
-  isDirective(node) && ["diagram", "panels", "browser"].includes(node.name)
+  isDirective(node) && ["diagram", "panels", "browser", "assert"].includes(node.name)
 
 /** A directive, or the end of the file, and what stands before it. */
 interface Section {
