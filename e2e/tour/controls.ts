@@ -60,11 +60,18 @@ export class Controls {
     await this.#page.locator(selectors.diagram).waitFor({ state: "attached" })
     const loading = `${selectors.diagram}[data-view=metrics]:not(:has(button)), ${selectors.panel}[aria-busy=true]`
     await this.#page.locator(loading).first().waitFor({ state: "detached" })
+    if ((await this.#page.locator("[data-case]").count()) > 0) await this.#page.getByTestId("case-evidence").waitFor()
+  }
+
+  async leaveCase(): Promise<void> {
+    await this.#control("continue").click()
+    await this.#control("earned").waitFor()
   }
 
   /** Presses Continue, unless the page shows this step already. Returns whether it did. */
   async continueTowards(step: number): Promise<boolean> {
-    const target = step < this.#lesson.steps.length ? this.#step(step) : this.#control("earned")
+    const target =
+      step < this.#lesson.steps.length ? this.#step(step) : this.#control("earned").or(this.#control("case"))
     await target.or(this.#control("continue")).first().waitFor({ state: "attached" })
     if ((await target.count()) > 0) return false
     await this.#control("continue").click()

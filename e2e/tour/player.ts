@@ -42,6 +42,19 @@ export class Player {
     for (const action of solution) await this.#do(action)
     while (this.#step) await this.#finishStep()
     await this.#showStep()
+    await this.#answerCase()
+  }
+
+  /** A wrong answer gets the longer verdict. */
+  async #answerCase(): Promise<void> {
+    const [asked] = this.#lesson.cases ?? []
+    if (!asked) return
+    const { choices, truth } = asked.question
+    await this.#controls.predict(asked.question, choices.find(({ id }) => id !== truth)?.id ?? "")
+    await this.#look(this.moment("done"))
+    await this.#controls.leaveCase()
+    const summary = this.moment("opened")
+    await this.#look({ ...summary, step: summary.step + 1 })
   }
 
   moment(phase: Moment["phase"]): Moment {

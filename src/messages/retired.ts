@@ -15,6 +15,8 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "course>nothingOpen",
   "course>student>otherSeed",
   "editor>editable",
+  "lesson>ending>recall",
+  "lesson>ending>showAnswer",
   "course>view>list",
   "course>view>map",
   "course>view>title",

@@ -27,6 +27,8 @@ export const runFigureMessages = {
     dip: "fell from {{from}} to {{to}} for {{time}}",
     fall: "fell from {{from}} to {{to}} for at least {{time}}",
   },
+  workloads_one: "{{first}} lost {{count}} request, and {{second}} lost {{other}}",
+  workloads_other: "{{first}} lost {{count}} requests, and {{second}} lost {{other}}",
   before: "before",
   now: "this time",
   onBranch: "on “{{name}}”",

@@ -45,3 +45,10 @@ test("a task is unaided if it was passed without a hint, a given command or a bu
   const record = { walk: walk(past, 7), hints: { hinted: 1, reset: 0 } }
   expect(steps.filter((_, index) => isUnaided({ steps }, record, index))).toEqual([check("own")])
 })
+
+test("an attack is not unaided if the work that it tests had a hint", () => {
+  const attack: Step = { type: "attack", id: "storm", speed: 1, goals: [], blocks: [], hints: [] }
+  const isUnaidedWith = (hints: LessonRecord["hints"]) =>
+    isUnaided({ steps: [check("built"), attack] }, { walk: walk({ 0: "done", 1: "done" }), hints }, 1)
+  expect([isUnaidedWith({}), isUnaidedWith({ built: 1 })]).toEqual([true, false])
+})

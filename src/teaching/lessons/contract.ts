@@ -28,8 +28,8 @@ export type Inline =
   | { readonly type: "image"; readonly source: string; readonly alt: string }
   /**
    * `to` is a URL, a checkpoint of the lesson to rewind to ("#before"), a pane ("view:terminal"), a diagram view
-   * ("diagram:pod"), the path of the learner's latest request that contains a text ("path:web") or a glossary term
-   * ("glossary:pod").
+   * ("diagram:pod"), the path of the learner's latest request that contains a text ("path:web"), a glossary term
+   * ("glossary:pod") or a path through the course ("course:on-call").
    */
   | { readonly type: "link"; readonly to: string; readonly words: readonly Inline[] }
 
@@ -217,6 +217,8 @@ export interface Attack {
   readonly type: "attack"
   readonly id: string
   readonly speed: number
+  /** The workloads that a figure compares afterwards. Each has a stream of requests of the same name. */
+  readonly compares?: readonly string[]
   /** The rows of the report. */
   readonly goals: readonly { readonly id: string; readonly words: readonly Inline[] }[]
   readonly blocks: readonly Block[]

@@ -1,4 +1,4 @@
-import type { Expression, Lesson, Prediction, Step } from "./contract.ts"
+import type { Case, Expression, Lesson, Prediction, Step } from "./contract.ts"
 import { expressionsOf } from "./expressions.ts"
 
 /** A learner's position in a lesson, as plain data that the browser stores. */
@@ -86,6 +86,18 @@ export function waiting({ steps }: Lesson, { open, past }: LessonState): number 
 export const isAtEnd = (lesson: Lesson, state: LessonState): boolean =>
   state.open === lesson.steps.length && waiting(lesson, state) === undefined
 
+/** The key under which the answer to a lesson's first case is kept among the guesses. */
+const caseKey = "_case"
+
+/** The case that comes before the summary, until the learner has answered or skipped it. */
+export const closingCase = ({ cases }: Lesson, { guesses }: LessonState): Case | undefined =>
+  Object.hasOwn(guesses, caseKey) ? undefined : cases?.[0]
+
+export const withCaseAnswer = (state: LessonState, answer: string): LessonState => ({
+  ...state,
+  guesses: { ...state.guesses, [caseKey]: answer },
+})
+
 /**
  * Records the learner's guess for a prediction or their answer to an experiment, replacing any earlier one, and finishes
  * the step if it is waiting.
@@ -164,7 +176,7 @@ export function isHidden({ steps }: Lesson, { past }: LessonState, step: Step): 
   const previous = steps.slice(0, steps.indexOf(step)).findLastIndex(waits)
   const isExplained = (each: Step, index: number): boolean => {
     if (each.type === "experiment") return each.id === step.for
-    return each.type === "check" ? each.goal === step.for : each.type === "run" && index === previous
+    return goalsIn(each).includes(step.for) || (each.type === "run" && index === previous)
   }
   return steps.some((each, index) => past[index] === "skipped" && isExplained(each, index))
 }

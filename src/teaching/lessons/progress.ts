@@ -2,7 +2,7 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { oneOf, text, booleanShape, integerShape } from "../../core/base/shape/scalars.ts"
 import { dictionary, list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
-import type { Recap } from "./recap.ts"
+import { recapKey, type Recap } from "./recap.ts"
 import { version1StepIds, tasksAmong } from "./step-ids.ts"
 import { timeFactorShape } from "../../core/base/time-limit.ts"
 
@@ -173,7 +173,7 @@ export function mergeProgress(own: Progress, other: Progress): Progress {
   return {
     version: 2,
     journeys: mergeBy(own.journeys, other.journeys, furthest),
-    recaps: [...new Map(recaps.map((each) => [`${each.lesson}/${each.prediction}`, each])).values()],
+    recaps: [...new Map(recaps.map((each) => [recapKey(each), each])).values()],
     scenarios: mergeBy(own.scenarios, other.scenarios, best),
   }
 }

@@ -1,5 +1,8 @@
 import { expect, test } from "vitest"
 import {
+  caseOfRecap,
+  firstCaseRecap,
+  recapKey,
   daysUntil,
   dueRecap,
   firstRecap,
@@ -57,4 +60,20 @@ test("reviews take a lesson's tasks in turn", () => {
   const attempts = [{ task: "a", passed: true, endedAt: 1 }]
   expect(nextReviewTask(["a", "b"], attempts)).toBe("b")
   expect(nextReviewTask(["a", "b"], [...attempts, { task: "b", passed: false, endedAt: 2 }])).toBe("a")
+})
+
+test("each review asks another case, whether the last answer was right or wrong", () => {
+  const first = firstCaseRecap("services", 0)
+  const reviews = [first, nextRecap(first, true, 0)!, nextRecap(first, false, 0)!]
+  expect(reviews.map((each) => [caseOfRecap(each, ["a", "b", "c"]), daysUntil(each, 0)])).toEqual([
+    ["b", 3],
+    ["c", 7],
+    ["c", 1],
+  ])
+  expect(new Set(reviews.map(recapKey)).size).toBe(1)
+})
+
+test("a lesson's case is reviewed besides its task", () => {
+  const recaps = [firstCaseRecap("services", 0), firstRecap("services", wholeLesson, 5 * day)]
+  expect(withTaskReviews(recaps, () => ["service-repair"], [])).toEqual(recaps)
 })

@@ -5,6 +5,20 @@ const returnsAfterDays = [1, 3, 7, 21] as const
 /** The `prediction` of a review that is a task of the task bank. */
 export const wholeLesson = ""
 
+/** The `prediction` of a review that is a case. It has the number of cases that were asked before. */
+const caseReview = (turn: number): string => `case/${turn}`
+
+function caseTurnOf({ prediction }: Recap): number | undefined {
+  const [, turn] = /^case\/(\d+)$/.exec(prediction) ?? []
+  return turn === undefined ? undefined : Number(turn)
+}
+
+/** A lesson's cases take turns. Undefined for any other kind of review. */
+export function caseOfRecap<T>(recap: Recap, cases: readonly T[]): T | undefined {
+  const turn = caseTurnOf(recap)
+  return turn === undefined ? undefined : cases[turn % cases.length]
+}
+
 /** A question or task scheduled for spaced repetition. */
 export interface Recap {
   readonly lesson: string
@@ -25,6 +39,15 @@ export const firstRecap = (lesson: string, prediction: string, now: number): Rec
   askedAt: now,
 })
 
+/** The case at the end of the lesson counts as the first review, so the next one comes after the second interval. */
+export const firstCaseRecap = (lesson: string, now: number): Recap => ({
+  lesson,
+  prediction: caseReview(1),
+  remembered: 1,
+  dueAt: now + returnsAfterDays[1] * dayMillis,
+  askedAt: now,
+})
+
 /**
  * Reschedules a question: at the next interval after a correct answer, and tomorrow after a wrong one. Returns
  * undefined after a correct answer at the last interval, because the question is then not asked again.
@@ -32,7 +55,10 @@ export const firstRecap = (lesson: string, prediction: string, now: number): Rec
 export function nextRecap(recap: Recap, right: boolean, now: number): Recap | undefined {
   const remembered = right ? recap.remembered + 1 : 0
   const days = returnsAfterDays[remembered]
-  return days === undefined ? undefined : { ...recap, remembered, dueAt: now + days * dayMillis, askedAt: now }
+  if (days === undefined) return undefined
+  const turn = caseTurnOf(recap)
+  const prediction = turn === undefined ? recap.prediction : caseReview(turn + 1)
+  return { ...recap, prediction, remembered, dueAt: now + days * dayMillis, askedAt: now }
 }
 
 /** A learner's attempt at a task of the bank. */
@@ -43,8 +69,8 @@ interface TaskAttempt {
 }
 
 /**
- * Brings the reviews of lessons that have tasks up to date. Each such lesson keeps one review, also if an earlier
- * release scheduled several questions. An attempt at one of its tasks after it became due reschedules it.
+ * Brings the reviews of lessons that have tasks up to date. Each such lesson keeps one review besides its cases, also
+ * if an earlier release scheduled several questions. An attempt at one of its tasks after it became due reschedules it.
  */
 export function withTaskReviews(
   recaps: readonly Recap[],
@@ -54,15 +80,9 @@ export function withTaskReviews(
   const byTime = attempts.toSorted((a, b) => a.endedAt - b.endedAt)
   return recaps.flatMap((recap) => {
     const tasks = tasksOf(recap.lesson)
-    if (tasks.length === 0) return [recap]
-    if (
-      recap !==
-      dueRecap(
-        recaps.filter(({ lesson }) => lesson === recap.lesson),
-        Infinity,
-      )
-    )
-      return []
+    if (tasks.length === 0 || caseTurnOf(recap) !== undefined) return [recap]
+    const ofLesson = recaps.filter((each) => each.lesson === recap.lesson && caseTurnOf(each) === undefined)
+    if (recap !== dueRecap(ofLesson, Infinity)) return []
     let next: Recap | undefined = { ...recap, prediction: wholeLesson }
     for (const { task, passed, endedAt } of byTime)
       if (next && tasks.includes(task) && endedAt >= next.dueAt) next = nextRecap(next, passed, endedAt)
@@ -76,6 +96,10 @@ export function nextReviewTask(tasks: readonly string[], attempts: readonly Task
     Math.max(0, ...attempts.filter(({ task }) => task === id).map(({ endedAt }) => endedAt))
   return tasks.toSorted((a, b) => lastTried(a) - lastTried(b))[0]
 }
+
+/** The same for a review before and after it is rescheduled. */
+export const recapKey = (recap: Recap): string =>
+  `${recap.lesson}/${caseTurnOf(recap) === undefined ? recap.prediction : caseReview(0)}`
 
 /** The question that has been due for longest. */
 export const dueRecap = (recaps: readonly Recap[], now: number): Recap | undefined =>

@@ -25,6 +25,8 @@ export function isGuided({ steps, lab }: Steps, task: number): boolean {
 export function isUnaided(lesson: Steps, { walk, hints }: Pick<LessonRecord, "walk" | "hints">, task: number): boolean {
   const step = lesson.steps[task]
   const id = step && taskIdOf(step)
+  // An attack tests all the work before it, so any hint has helped with it.
+  if (step?.type === "attack" && Object.keys(hints).length > 0) return false
   return id !== undefined && walk.past[task] === "done" && !Object.hasOwn(hints, id) && !isGuided(lesson, task)
 }
 

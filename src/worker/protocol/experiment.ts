@@ -1,5 +1,5 @@
 import type { Topology } from "../../world/cluster/topology.ts"
-import type { Experiment, ExperimentSource, FigureRun } from "../../world/experiments/contract.ts"
+import type { Experiment, ExperimentSource, FigureRun, RunEvidence } from "../../world/experiments/contract.ts"
 import type { InvalidExperiment } from "../../world/experiments/read-experiment.ts"
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
 import type { SnapshotBytes } from "./snapshot.ts"
@@ -14,6 +14,7 @@ export {
   type Result,
   type ResultPlan,
   type RowSize,
+  type RunEvidence,
 } from "../../world/experiments/contract.ts"
 export { figureRunOf, figureSeeds, withOtherSeed } from "../../world/experiments/figure-run.ts"
 export { curveValues, endValues, initialValues, runKey, spacedValues } from "../../world/experiments/grid.ts"
@@ -32,6 +33,8 @@ export type ExperimentRequest =
       /** Added to the experiment's own seed. */
       readonly seedOffset?: number
       readonly wantsLink?: boolean
+      /** Asks for the run's `evidence`, with the output of these commands. */
+      readonly commands?: readonly string[]
       readonly snapshot?: SnapshotBytes | undefined
     }
   | { readonly type: "experiment/cancel"; readonly id: string }
@@ -44,5 +47,11 @@ export type ExperimentResponse =
       readonly topology: Topology
     }
   /** `link` is the fragment that opens the finished run in the sandbox. */
-  | { readonly type: "experiment/run"; readonly id: string; readonly run: FigureRun; readonly link?: string }
+  | {
+      readonly type: "experiment/run"
+      readonly id: string
+      readonly run: FigureRun
+      readonly link?: string
+      readonly evidence?: RunEvidence
+    }
   | ({ readonly type: "experiment/refused"; readonly id: string } & InvalidExperiment)

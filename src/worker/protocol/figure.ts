@@ -1,5 +1,5 @@
 export { chooseRows, rowIn } from "../../world/figures/choose-rows.ts"
-export { drawHistory } from "../../world/figures/draw-history.ts"
+export { drawHistory, drawWorkloads } from "../../world/figures/draw-history.ts"
 export { TimeFrame } from "../../world/figures/frame.ts"
 export type {
   BinItem,

@@ -23,7 +23,13 @@ export type HistoryRange =
   /** The latest changes, with the action that led to them. `untilNow` adds the quiet time since. */
   | { readonly type: "story"; readonly untilNow?: boolean }
   | { readonly type: "last"; readonly seconds: number }
-  | { readonly type: "zoom"; readonly interval: Interval; readonly replay?: ReplaySubject }
+  /** With `compares`, the page draws only these workloads, and the streams of requests that have their names. */
+  | {
+      readonly type: "zoom"
+      readonly interval: Interval
+      readonly replay?: ReplaySubject
+      readonly compares?: readonly string[]
+    }
 
 /** What an incident's replay is about. */
 export interface ReplaySubject {

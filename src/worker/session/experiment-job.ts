@@ -54,7 +54,14 @@ export async function answerExperimentRequest(
     runner.advance()
   }
   const link = request.wantsLink ? await encodeLink({ saved: runner.saved, view: {} }) : undefined
-  env.respond({ type: "experiment/run", id, run: runner.figure, ...(link?.ok && { link: link.value }) })
+  const evidence = request.commands && runner.evidence(request.commands)
+  env.respond({
+    type: "experiment/run",
+    id,
+    run: runner.figure,
+    ...(evidence && { evidence }),
+    ...(link?.ok && { link: link.value }),
+  })
 }
 
 function bootOnce(

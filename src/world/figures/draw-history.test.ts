@@ -3,7 +3,7 @@ import { historyWith, laneWith, requestCount, span } from "../../dev/testing/sto
 import type { Lane } from "../history/contract.ts"
 import { foldHistory } from "../history/fold.ts"
 import { chooseRows } from "./choose-rows.ts"
-import { drawHistory } from "./draw-history.ts"
+import { drawHistory, drawWorkloads } from "./draw-history.ts"
 import { TimeFrame } from "./frame.ts"
 import { requestsRow } from "./requests-row.ts"
 
@@ -59,5 +59,15 @@ test("a Pod that is replaced under its name is old, and then new", () => {
   const spans = [span(0, 10, "Ready", { version: "db:1" }), span(10, 100, "Ready", { version: "db:2" })]
   expect(draw(laneWith("db-0", { spans })).rows).toMatchObject([
     { lanes: [{ spans: [{ age: "old" }, { age: "new" }] }] },
+  ])
+})
+
+test("a comparison of workloads has their requests in the given order, and the last one's Pods", () => {
+  const traffic = ["new", "other", "old"].map((name) => ({ name, errors: {}, counts: [requestCount(20, 30, 5, 1)] }))
+  const history = historyWith({ traffic, lanes: [breaking("old", 30), breaking("new", 40)] })
+  expect(drawWorkloads(history, { from: 20, until: 100 }, ["old", "new"]).rows).toMatchObject([
+    { type: "requests", name: "old" },
+    { type: "requests", name: "new" },
+    { name: "new", lanes: [{ spans: [{ until: 20 }, { state: "Error" }] }] },
   ])
 })

@@ -1,5 +1,5 @@
 import { groupBy } from "../../core/base/group.ts"
-import type { ClusterHistory, HistoryPlot, Lane } from "../history/contract.ts"
+import type { ClusterHistory, HistoryPlot, Interval, Lane } from "../history/contract.ts"
 import type { Drawing, LanesRow, PlotLine, PlotRow } from "./contract.ts"
 import { TimeFrame } from "./frame.ts"
 import { groupName, isBarePod, lanesOfStack, lanesRow } from "./lanes-row.ts"
@@ -34,6 +34,22 @@ export function drawHistory(
     rows: [...traffic.map((each) => requestsRow(each, frame)), ...laneRows, ...stackRows, ...plotRows],
   }
 }
+
+/** The requests of each name, and the states of the last one's Pods. Time counts from the start of the interval. */
+export function drawWorkloads(history: ClusterHistory, { from, until }: Interval, names: readonly string[]): Drawing {
+  const { actions, rows } = drawHistory(history, new TimeFrame(from, { from: 0, until: until - from }))
+  const requests = names.flatMap((name) => rows.filter((row) => row.type === "requests" && row.name === name))
+  const pods = rows
+    .filter((row) => row.type === "lanes")
+    .filter(({ of, name }) => of === "pods" && name === names.at(-1))
+  return { actions, rows: [...requests, ...pods.map(statesOnly)] }
+}
+
+const statesOnly = (row: LanesRow): LanesRow => ({
+  ...row,
+  delays: [],
+  lanes: row.lanes.map(({ spans }) => ({ spans: spans.map(({ age: _age, ...span }) => span) })),
+})
 
 export const plotLine = ({ unit: _unit, points, ...rest }: HistoryPlot, frame: TimeFrame): PlotLine => ({
   ...rest,

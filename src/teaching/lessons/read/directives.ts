@@ -72,7 +72,7 @@ const directives: Readonly<Record<string, DirectiveSpec>> = {
   spotlight: { needs: ["on"], takes: ["asks", "line"], read: readSpotlight },
   check: { needs: ["goal"], takes: ["edit", "at", "namespace"], read: readTask },
   requirement: { needs: ["goal", "title"], takes: ["edit", "at", "namespace"], read: readTask },
-  attack: { needs: ["id"], takes: ["speed"], hasList: true, read: readAttack },
+  attack: { needs: ["id"], takes: ["speed", "compare"], hasList: true, read: readAttack },
   experiment: { needs: ["id", "file"], takes: [], read: readExperimentStep },
   case: { needs: ["id", "file", "answer"], takes: ["prints", "order", "last"], hasList: true, read: readCase },
   hint: { needs: [], takes: ["for"], read: ({ text, blocks }) => ({ type: "hint", for: text("for"), blocks }) },
@@ -234,7 +234,17 @@ function readAttack(context: DirectiveContext): Attack {
     return row
   })
   if (goals.length === 0) report(line, "an attack needs a list of its goals: - drained: A node is drained")
-  return { type: "attack", id: text("id"), speed: speedOf(context), goals, blocks, hints: [] }
+  const compares = text("compare").match(/[^\s,]+/g)
+  if (compares && compares.length !== 2) report(line, "must name two workloads", "compare")
+  return {
+    type: "attack",
+    id: text("id"),
+    speed: speedOf(context),
+    ...(compares && { compares }),
+    goals,
+    blocks,
+    hints: [],
+  }
 }
 
 /** Reads the question and its list of choices, each in the form `- a: Its Pods are deleted`. */

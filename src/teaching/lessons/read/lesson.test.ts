@@ -169,7 +169,7 @@ test("reports all errors at once, each with its line and field", () => {
       "13 colour: is unknown; mark takes id, view",
       "17 : a choice must start with its id and a colon: - a: Its Pods are deleted",
       "23 : invalid directive; check that its quotes and braces are closed",
-      "38 : there is no directive farewell; there are mark, predict, run, explain, spotlight, check, requirement, attack, experiment, hint, debrief",
+      "38 : there is no directive farewell; there are mark, predict, run, explain, spotlight, check, requirement, attack, experiment, case, hint, debrief",
       "15 : no :::explain follows for this prediction",
       "26 for: no prediction or check last comes before its explanation",
       "31 : no mark after comes before this link to it",
@@ -237,7 +237,7 @@ test("rejects HTML, javascript: links and external images", () => {
   expect(problemsOf(`---\n${head}---\n${hostile}${body}`)).toMatchInlineSnapshot(`
     [
       "10 : HTML is not supported; write a literal < as &lt;",
-      "12 : invalid link javascript:alert(1); expected https://…, #MARK, glossary:TERM, path:TEXT, browser:URL or one of view:details, view:editor, view:browser, view:objects, view:events, view:terminal, view:traffic, view:compare, view:outline, diagram:cluster, diagram:application, diagram:pod, diagram:control-plane, diagram:history, diagram:sequence, diagram:network, diagram:path, diagram:metrics",
+      "12 : invalid link javascript:alert(1); expected https://…, #MARK, glossary:TERM, path:TEXT, browser:URL, course:PATH or one of view:details, view:editor, view:browser, view:objects, view:events, view:terminal, view:traffic, view:compare, view:outline, diagram:cluster, diagram:application, diagram:pod, diagram:control-plane, diagram:history, diagram:sequence, diagram:network, diagram:path, diagram:metrics",
       "12 : image https://example.com/spy.png not found; an image must be a file in the lesson's folder",
     ]
   `)

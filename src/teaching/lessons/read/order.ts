@@ -90,7 +90,7 @@ function checkStep(
         !before.some(
           (each) =>
             ((each.type === "predict" || each.type === "experiment") && each.id === step.for) ||
-            (each.type === "check" && each.goal === step.for),
+            goalsIn(each).includes(step.for),
         )
       )
         reportOnStep(`no prediction or check ${step.for} comes before its explanation`, "for")

@@ -42,6 +42,9 @@ export function mapMessages(lesson: Lesson, translate: Translate): Lesson {
     steps: lesson.steps.map((step) =>
       step.type === "experiment" ? { ...step, source: mapLabels(step.source, translate) } : step,
     ),
+    ...(lesson.cases && {
+      cases: lesson.cases.map((each) => ({ ...each, source: mapLabels(each.source, translate) })),
+    }),
     script: mapSay(script, translate) as WrittenScript,
     panels: panels && Object.fromEntries(Object.entries(panels).map(([id, panel]) => [id, mapPanel(panel)])),
     diagram: diagram?.callouts

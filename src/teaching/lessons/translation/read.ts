@@ -83,10 +83,10 @@ function readTextOnly(files: Files, original: Lesson, log: ProblemLog, warn: Rep
   return lesson
 }
 
-/** The ids of the choices of each prediction, and of the rows of each attack. */
-const itemIds = ({ steps }: Lesson): ReadonlyMap<string, string> =>
+/** The ids of the choices of each prediction and case, and of the rows of each attack. */
+const itemIds = ({ steps, cases = [] }: Lesson): ReadonlyMap<string, string> =>
   new Map(
-    steps
+    [...steps, ...cases.map(({ question }) => question)]
       .filter((step) => step.type === "predict" || step.type === "attack")
       .map((step) => [step.id, (step.type === "predict" ? step.choices : step.goals).map(({ id }) => id).join(", ")]),
   )

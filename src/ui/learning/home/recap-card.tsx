@@ -3,7 +3,9 @@ import { useEffect, useId, useState } from "react"
 import type { Lesson, LessonTitle } from "../../../teaching/lessons/contract.ts"
 import {
   daysSince,
-  daysUntil,
+  caseOfRecap,
+  recapKey,
+  wholeLesson,
   dueRecap,
   nextRecap,
   nextReviewTask,
@@ -23,10 +25,12 @@ import { Blocks, type Values } from "../lesson/words.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { lessonOf } from "../lesson/runner/load-lesson.ts"
 import { openScenario } from "../../navigation/links.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { NextReview } from "./next-review.tsx"
 
-const keyOf = ({ lesson, prediction }: Recap): string => `${lesson}/${prediction}`
+const CaseReview = lazyComponent(async () => (await import("../case/case-review.tsx")).CaseReview)
 
-/** The reviews that are due, one at a time: a task of the bank, or a question if the lesson names no task. */
+/** The reviews that are due, one at a time: a task of the bank, a case, or one of the lesson's questions. */
 export function RecapCard() {
   const library = useLibrary()
   return library.catalog ? <DueReviews lessons={lessonsIn(library)} /> : null
@@ -49,10 +53,10 @@ function DueReviews({ lessons }: { readonly lessons: readonly LessonTitle[] }) {
   return (
     <div className="grid gap-1.5" data-testid="reviews">
       <p className="text-small font-medium">{t("course>reviews", { count: queue.length })}</p>
-      {lesson?.review?.length ? (
+      {lesson?.review?.length && due.prediction === wholeLesson ? (
         <ReviewTask lesson={lesson} days={daysSince(due, now)} onLeave={leave} />
       ) : (
-        <RecapQuestion key={keyOf(due)} recap={due} onLeave={leave} />
+        <RecapQuestion key={recapKey(due)} recap={due} onLeave={leave} />
       )}
     </div>
   )
@@ -99,11 +103,13 @@ function RecapQuestion({ recap, onLeave }: { readonly recap: Recap; readonly onL
   useEffect(() => void lessonOf(recap.lesson).then((found) => setLesson(found ?? null)), [recap])
   const outcome =
     lesson && walk && verdictIn(lesson, { ...walk, guesses: { [recap.prediction]: "" } }, recap.prediction)
+  const asked = caseOfRecap(recap, lesson?.cases ?? [])
   // The lesson was removed or restarted, so its question cannot be asked now.
-  const isUnavailable = lesson !== undefined && !outcome
+  const isUnavailable = lesson !== undefined && !outcome && !asked
   useEffect(() => {
     if (isUnavailable) onLeave()
   }, [isUnavailable, onLeave])
+  if (lesson && asked) return <CaseReview lesson={lesson} asked={asked} recap={recap} onLeave={onLeave} />
   if (!lesson || !outcome) return null
   const { prediction, truth } = outcome
   const step = lesson.steps.indexOf(prediction)
@@ -140,14 +146,7 @@ function RecapQuestion({ recap, onLeave }: { readonly recap: Recap; readonly onL
             {right ? t("lesson>recap>right") : t("lesson>recap>wrong")}{" "}
             <Guess prediction={prediction} guess={truth} values={values} />
           </p>
-          <p className="text-small text-muted">
-            {next ? t("lesson>recap>next", { count: daysUntil(next, now) }) : t("lesson>recap>last")}
-          </p>
-          <ButtonRow>
-            <Button className="-ml-2" onClick={onLeave}>
-              {t("lesson>recap>close")}
-            </Button>
-          </ButtonRow>
+          <NextReview next={next} now={now} onLeave={onLeave} />
         </output>
       )}
     </Card>

@@ -15,6 +15,7 @@ import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
 import { GoalFeedback } from "../../tools/why/goal-feedback.tsx"
 import { startAttack, undoAttack } from "./runner/step-actions.ts"
+import { useAttackFigure } from "./use-attack-figure.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -27,6 +28,7 @@ interface Props {
 /** Starts an attack on the learner's cluster, reports on it while it runs, and undoes it for another try. */
 export function AttackCard({ lesson, step, attack, record, waits }: Props): ReactNode {
   const t = useText()
+  useAttackFigure(attack)
   const current = useWorld(({ scenarioRun }) => scenarioRun?.goals)
   const hasStarted = useWorld(({ scenarioRun }) => scenarioRun?.marks.some(({ name }) => name === attack.id) ?? false)
   const isRunning = useWorld(({ playing, skipping }) => playing || skipping)

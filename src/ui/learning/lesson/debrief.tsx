@@ -18,7 +18,13 @@ export function Debrief({ lesson, debrief, values }: Props): ReactNode {
   const isEnding = lesson.steps.at(-1) === debrief && !lesson.lab
   return (
     <>
-      {isEnding ? <Summary lesson={lesson}>{text}</Summary> : text}
+      {isEnding ? (
+        <Summary lesson={lesson} isLong={debrief.blocks.some(({ type }) => type === "heading")}>
+          {text}
+        </Summary>
+      ) : (
+        text
+      )}
       {fidelity.length > 0 && (
         <div className="text-small text-muted">
           <h3 className="font-medium">{t("lesson>debrief>fidelity")}</h3>

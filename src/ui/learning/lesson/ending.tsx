@@ -15,6 +15,7 @@ import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { openAssignment, openScenario, restartLesson } from "../../navigation/links.ts"
 import { useLessonOrder, useChosenPath, useDefaultPath } from "../course/chosen-path.ts"
+import { openPlace } from "../home/place.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -63,7 +64,7 @@ export function Earned({ lesson, record }: Props): ReactNode {
           {t(record.doneAt === undefined ? "lesson>ending>skipped" : "lesson>ending>stillCompleted")}
         </p>
       )}
-      {completed && [...lesson.recap, ...(lesson.review ?? [])].length > 0 && (
+      {completed && [...lesson.recap, ...(lesson.review ?? []), ...(lesson.cases ?? [])].length > 0 && (
         <p className="text-small text-muted">{t("lesson>debrief>returns")}</p>
       )}
       {names !== "" && (
@@ -75,19 +76,31 @@ export function Earned({ lesson, record }: Props): ReactNode {
   )
 }
 
-/** How far the learner is on their path, if this lesson is part of it. */
-function PathProgress({ lesson }: Pick<Props, "lesson">): ReactNode {
-  const t = useText()
+interface PathPosition {
+  readonly title: string
+  readonly all: number
+  readonly left: number
+}
+
+/** How far the learner is on their path. Undefined if this lesson is not part of it. */
+function usePathPosition(lesson: Lesson): PathPosition | undefined {
   const journeys = useProgress((state) => state.journeys)
   const [chosen, byDefault] = [useChosenPath(), useDefaultPath()]
   const { path, lessons = [] } = chosen ?? byDefault ?? {}
-  if (!path || isEmbedded || !lessons.some(({ id }) => id === lesson.id)) return null
-  const [all, left] = [lessons.length, remaining(lessons, journeys).length]
+  if (!path || isEmbedded || !lessons.some(({ id }) => id === lesson.id)) return undefined
+  return { title: path.title, all: lessons.length, left: remaining(lessons, journeys).length }
+}
+
+function PathProgress({ lesson }: Pick<Props, "lesson">): ReactNode {
+  const t = useText()
+  const position = usePathPosition(lesson)
+  if (!position) return null
+  const { title, all, left } = position
   return (
     <p className={left === 0 ? "font-semibold text-ready" : "-mt-1.5 text-small text-muted"}>
       {left === 0
-        ? t("lesson>ending>pathCompleted", { title: path.title })
-        : `${path.title} · ${t("course>progress", { done: all - left, all })}`}
+        ? t("lesson>ending>pathCompleted", { title })
+        : `${title} · ${t("course>progress", { done: all - left, all })}`}
     </p>
   )
 }
@@ -97,9 +110,17 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
   const t = useText()
   const next = useNext(lesson)
   const incident = useMatchingIncident(lesson)
+  const isAssigned = assignmentsIn(useLibrary()).length > 0
+  const isPathCompleted = usePathPosition(lesson)?.left === 0 && !isAssigned
   return (
     <ButtonRow>
-      {next && (
+      {isPathCompleted && (
+        <Button variant="primary" onClick={() => openPlace("lessons")} data-testid="next-path">
+          {t("lesson>ending>nextPath")}
+          <ArrowRight size={13} aria-hidden="true" />
+        </Button>
+      )}
+      {next && !isPathCompleted && (
         <Button variant="primary" className="text-left" onClick={() => openAssignment(next)} data-testid="next-lesson">
           {t("lesson>next", { title: next.title })}
           <ArrowRight size={13} aria-hidden="true" className="shrink-0" />

@@ -19,6 +19,7 @@ import { PartActions } from "./part-actions.tsx"
 import { ReadingArea } from "./reading-area.tsx"
 import { continueTo } from "./runner/advance.ts"
 import { useHoldEvidence } from "../../view-state/evidence.ts"
+import { closingCase } from "../../../teaching/lessons/lesson-state.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -55,6 +56,8 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   }
   const nameOf = (index: number): string => partName(t, index, parts.length, lesson.lab?.hasIntro ?? false)
   const isSolved = isFinished && areSolved(lesson, part, record.walk)
+  const isEnding = part.tasks.length === 0
+  const asked = isEnding ? closingCase(lesson, record.walk) : undefined
   return (
     <>
       <Stepper
@@ -88,12 +91,13 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
               />
             ))}
             <PartView
-              key={staged}
+              key={asked ? "case" : staged}
+              asked={asked}
               lesson={lesson}
               record={record}
               part={part}
               index={staged}
-              name={nameOf(staged)}
+              name={asked ? t("lesson>case>title") : nameOf(staged)}
               isFinished={isFinished}
               edited={edited}
             />
@@ -103,7 +107,8 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
           key={staged}
           lesson={lesson}
           record={record}
-          isEnding={part.tasks.length === 0}
+          isEnding={isEnding}
+          hasNextSteps={isEnding && !asked}
           onContinue={isFinished ? goOn : undefined}
           onPrevious={staged > 0 ? () => scrollTo(staged - 1) : undefined}
         />

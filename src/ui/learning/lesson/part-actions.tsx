@@ -15,13 +15,14 @@ interface Props {
   readonly lesson: Lesson
   readonly record: LessonRecord
   readonly isEnding: boolean
+  readonly hasNextSteps: boolean
   /** Undefined until the part is finished. */
   readonly onContinue: (() => void) | undefined
   readonly onPrevious: (() => void) | undefined
 }
 
 /** The task's status, message and buttons, which stay in view below the text. */
-export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }: Props): ReactNode {
+export function PartActions({ lesson, record, isEnding, hasNextSteps, onContinue, onPrevious }: Props): ReactNode {
   const t = useText()
   const isFinished = onContinue !== undefined
   return (
@@ -39,7 +40,7 @@ export function PartActions({ lesson, record, isEnding, onContinue, onPrevious }
             <ArrowRight size={14} aria-hidden="true" />
           </Button>
         )}
-        {isEnding && <NextSteps lesson={lesson} record={record} />}
+        {hasNextSteps && <NextSteps lesson={lesson} record={record} />}
       </fieldset>
       <IconMenu
         label={t("lesson>options")}

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
-import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import type { LessonRecord } from "../course/progress.ts"
+import type { Case, Lesson } from "../../../teaching/lessons/contract.ts"
+import { setLessonRecord, type LessonRecord } from "../course/progress.ts"
 import { scrollIntoView, holdInView } from "../../platform/scroll.ts"
 import { Earned } from "./ending.tsx"
 import { Success } from "./outcome.tsx"
@@ -12,8 +12,11 @@ import { column, StepList } from "./step-list.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { reportHeight } from "./part-height.ts"
 import { pinTask } from "./pin-task.ts"
-import { Recall } from "./recall.tsx"
 import { StepMessage } from "./step-message.tsx"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { withCaseAnswer } from "../../../teaching/lessons/lesson-state.ts"
+
+const ClosingCase = lazyComponent(async () => (await import("../case/closing-case.tsx")).ClosingCase)
 
 interface Props {
   readonly lesson: Lesson
@@ -25,6 +28,8 @@ interface Props {
   readonly isFinished: boolean
   /** The steps whose editors are on the stage. */
   readonly edited: readonly number[]
+  /** The case that is asked in place of the ending. */
+  readonly asked: Case | undefined
 }
 
 /** Brings a new part into view. It takes the focus if that was lost, but never from a field or the terminal. */
@@ -36,7 +41,7 @@ function arrive(element: HTMLElement | null): () => void {
 }
 
 /** The part on the stage: its text, its task, and the feedback or the outcome. */
-export function PartView({ lesson, record, part, index, name, isFinished, edited }: Props): ReactNode {
+export function PartView({ lesson, record, part, index, name, isFinished, edited, asked }: Props): ReactNode {
   const sharesColumn = useSettings((panes) => isTabShown(panes, "details"))
   const isEnding = part.tasks.length === 0
   const task = lesson.steps[part.tasks[0] ?? -1]
@@ -55,6 +60,7 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
       role="group"
       aria-label={name}
       data-here
+      data-case={asked?.question.id}
       data-spoken
       data-part={index}
       data-testid="current-step"
@@ -63,10 +69,17 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
         {name}
       </h2>
       <div className={`${column} px-(--gutter) py-4 not-has-[>:not(:empty)]:hidden compact:py-2`}>
-        {isEnding && <Earned lesson={lesson} record={record} />}
-        {isEnding && <Recall lesson={lesson} record={record} />}
+        {isEnding && !asked && <Earned lesson={lesson} record={record} />}
         {lesson.lab && !isEnding && <LabNotes lesson={lesson} steps={part.text} />}
-        {render(part.text)}
+        {asked ? (
+          <ClosingCase
+            lesson={lesson}
+            asked={asked}
+            onDone={(answer) => setLessonRecord(lesson.id, { walk: withCaseAnswer(record.walk, answer) })}
+          />
+        ) : (
+          render(part.text)
+        )}
       </div>
       {!isEnding && (
         <div

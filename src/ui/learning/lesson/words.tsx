@@ -14,6 +14,7 @@ import { Code, InlineCommand } from "./code.tsx"
 import { Disclosure } from "./disclosure.tsx"
 import { rewind } from "./runner/step-actions.ts"
 import { setExperimentShown } from "../../view-state/staged-experiment.ts"
+import { openPlace } from "../home/place.ts"
 
 /**
  * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value
@@ -214,6 +215,7 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
     if (pane) showTab(pane)
     else if (to.startsWith("browser:")) openUrl(to.slice("browser:".length))
     else if (to.startsWith("path:")) showRequestPath({ text: to.slice("path:".length) })
+    else if (to.startsWith("course:")) openPlace("course", to.slice("course:".length))
     else showView(to.slice("diagram:".length))
     if (/^(diagram|path):/.test(to)) setExperimentShown(false)
   }

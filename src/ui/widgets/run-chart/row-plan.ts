@@ -14,6 +14,8 @@ export interface RowPlan {
   readonly delays: readonly Delay["type"][]
   /** A row that is alike in all runs needs no copy of the first, unless requests fail in it. */
   readonly varies: boolean
+  /** Set for requests whose rate varies so much that they need the height of a plot. */
+  readonly isTall?: boolean
 }
 
 export interface PlacedRow extends RowPlan {
@@ -69,8 +71,8 @@ function valuesIn(row: FigureRow): readonly number[] {
   }
 }
 
-function naturalSize({ sample, lanes }: RowPlan): Pick<PlacedRow, "body" | "ghost"> {
-  if (sample.type === "requests") return { body: 28, ghost: 12 }
+function naturalSize({ sample, lanes, isTall }: RowPlan): Pick<PlacedRow, "body" | "ghost"> {
+  if (sample.type === "requests") return { body: isTall ? 60 : 28, ghost: 12 }
   if (sample.type === "bins") return { body: 130, ghost: 0 }
   if (sample.type === "plot" || lanes === 0) return { body: 60, ghost: 0 }
   return { body: Math.min(6 + lanes * 16, 96), ghost: Math.max(10, lanes * 3.5) }

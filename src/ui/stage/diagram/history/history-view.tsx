@@ -17,6 +17,7 @@ import { offersWhatIf, pageActions } from "../../../tools/actions/page-actions.t
 import { ChangesView } from "./changes-view.tsx"
 import { BranchHistories } from "./branch-histories.tsx"
 import { useHistoryFacts } from "./use-history-facts.ts"
+import { WorkloadComparison } from "./workload-comparison.tsx"
 
 const rangeMinutes = [1, 5, 15, 60]
 
@@ -58,6 +59,8 @@ function Lanes(): ReactNode {
   if (!facts) return <Note text={t("views>loading")} />
   if (facts.type === "too large") return <Note text={t("history>tooLarge", { count: facts.nodesMax })} />
   const { history, axis, pair } = facts
+  if (range.type === "zoom" && range.compares)
+    return <WorkloadComparison history={history} interval={range.interval} names={range.compares} />
   const { lanes, traffic, stacks = [], plots = [], unchanged = 0, omitted = 0, keptSince } = history
   const notes = [
     isLimited && t("history>limited"),

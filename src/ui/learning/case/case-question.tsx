@@ -1,0 +1,75 @@
+import { Check, X } from "lucide-react"
+import { useId, type ReactNode } from "react"
+import type { Case, Lesson, Prediction } from "../../../teaching/lessons/contract.ts"
+import { holdInView } from "../../platform/scroll.ts"
+import { useText } from "../../widgets/text.ts"
+import { Guess, Question } from "../lesson/prediction.tsx"
+import { Blocks, type Values } from "../lesson/words.tsx"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly asked: Case
+  readonly answer: string | undefined
+  readonly onAnswer: (answer: string) => void
+  readonly onSkip: () => void
+  /** The evidence. */
+  readonly children: ReactNode
+}
+
+const noValues: Values = new Map()
+
+export function CaseQuestion({ lesson, asked: { question }, answer, onAnswer, onSkip, children }: Props): ReactNode {
+  const about = useId()
+  return (
+    <>
+      <div id={about} className="grid grid-cols-1 gap-2.5" data-testid="case">
+        <Blocks blocks={question.blocks} values={noValues} />
+      </div>
+      {children}
+      {answer === undefined && (
+        <Question
+          about={about}
+          lesson={lesson}
+          prediction={question}
+          values={noValues}
+          first=""
+          onGuess={onAnswer}
+          onSkip={onSkip}
+        />
+      )}
+      <div aria-live="polite" className="empty:absolute" data-testid="case-verdict">
+        {answer !== undefined && <Verdict question={question} answer={answer} />}
+      </div>
+    </>
+  )
+}
+
+/** Why the learner's choice is wrong, if it is, and why the correct one is right. */
+function Verdict({ question, answer }: { readonly question: Prediction; readonly answer: string }): ReactNode {
+  const t = useText()
+  const explained = [...new Set([answer, question.truth])].flatMap((id) =>
+    question.choices.filter((each) => each.id === id),
+  )
+  return (
+    <div ref={holdInView} className="appear grid grid-cols-1 gap-2">
+      {explained.map(({ id, feedback = [] }) => {
+        const isRight = id === question.truth
+        const Icon = isRight ? Check : X
+        return (
+          <div key={id} className="grid grid-cols-1 gap-1 rounded-card border border-line bg-canvas px-3 py-2">
+            <p
+              className={`flex items-center gap-1.5 text-small font-semibold ${isRight ? "text-ready" : "text-muted"}`}
+            >
+              <Icon size={14} aria-hidden="true" />
+              {t(!isRight ? "lesson>explain>yours" : id === answer ? "lesson>case>right" : "lesson>case>key")}
+            </p>
+            <p>
+              <Guess prediction={question} guess={id} values={noValues} />
+            </p>
+            <Blocks blocks={feedback} values={noValues} />
+          </div>
+        )
+      })}
+    </div>
+  )
+}

@@ -1,0 +1,51 @@
+import { ArrowRight, Search } from "lucide-react"
+import { useState, type ReactNode } from "react"
+import type { Case, Lesson } from "../../../teaching/lessons/contract.ts"
+import { useIsPhone } from "../../platform/use-compact.ts"
+import { useSettings } from "../../view-state/settings.ts"
+import { Button } from "../../widgets/button.tsx"
+import { Card } from "../../widgets/card.tsx"
+import { TaskActionsSlot, TrialSlot } from "../../widgets/slot.tsx"
+import { useText } from "../../widgets/text.ts"
+import { CaseQuestion } from "./case-question.tsx"
+import { Evidence } from "./evidence.tsx"
+
+interface Props {
+  readonly lesson: Lesson
+  readonly asked: Case
+  /** The answer is "" if the case was skipped. */
+  readonly onDone: (answer: string) => void
+}
+
+/** The case before a lesson's summary. Its evidence covers the learner's own cluster, which it is not about. */
+export function ClosingCase({ lesson, asked, onDone }: Props): ReactNode {
+  const t = useText()
+  const [answer, setAnswer] = useState<string>()
+  const isSpoken = useSettings(({ screenReader }) => screenReader)
+  const isInText = useIsPhone() || isSpoken
+  const evidence = <Evidence asked={asked} />
+  return (
+    <Card icon={Search} title={t("lesson>case>title")} waits={answer === undefined}>
+      <CaseQuestion lesson={lesson} asked={asked} answer={answer} onAnswer={setAnswer} onSkip={() => onDone("")}>
+        {isInText ? (
+          evidence
+        ) : (
+          <TrialSlot.Content>
+            <section aria-label={t("lesson>case>evidence")} className="stage-page">
+              <h3 className="mb-3 font-semibold">{t("lesson>case>evidence")}</h3>
+              {evidence}
+            </section>
+          </TrialSlot.Content>
+        )}
+      </CaseQuestion>
+      {answer !== undefined && (
+        <TaskActionsSlot.Content>
+          <Button variant="primary" onClick={() => onDone(answer)} data-testid="continue">
+            {t("lesson>continue")}
+            <ArrowRight size={14} aria-hidden="true" />
+          </Button>
+        </TaskActionsSlot.Content>
+      )}
+    </Card>
+  )
+}

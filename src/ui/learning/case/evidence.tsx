@@ -1,0 +1,51 @@
+import { useEffect, useState, type ReactNode } from "react"
+import type { Case } from "../../../teaching/lessons/contract.ts"
+import type { RunEvidence } from "../../../worker/protocol/experiment.ts"
+import { Button } from "../../widgets/button.tsx"
+import { DrawingFigure } from "../../widgets/run-chart/drawing-figure.tsx"
+import { useText } from "../../widgets/text.ts"
+import { evidenceOf } from "./simulate-case.ts"
+
+/** The History and the commands of a case, as the simulator produces them. */
+export function Evidence({ asked }: { readonly asked: Case }): ReactNode {
+  const t = useText()
+  const [evidence, setEvidence] = useState<RunEvidence | "running" | "failed">("running")
+  useEffect(() => {
+    if (evidence === "running") void evidenceOf(asked).then((found) => setEvidence(found ?? "failed"))
+  }, [asked, evidence])
+  if (evidence === "running")
+    return <output className="block py-6 text-center text-muted">{t("lesson>case>running")}</output>
+  if (evidence === "failed")
+    return (
+      <p role="alert" className="flex items-center justify-center gap-2 py-6">
+        {t("lesson>case>failed")}
+        <Button variant="secondary" onClick={() => setEvidence("running")}>
+          {t("lesson>case>retry")}
+        </Button>
+      </p>
+    )
+  const { chart, transcript } = evidence
+  return (
+    <div className="grid grid-cols-1 gap-4 text-body" data-testid="case-evidence">
+      {chart && <DrawingFigure name={t("lesson>case>evidence")} {...chart} />}
+      {transcript.length > 0 && (
+        <section
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
+          tabIndex={0}
+          aria-label={t("lesson>case>commands")}
+          translate="no"
+          dir="ltr"
+          className="space-y-3 overflow-x-auto rounded-card border border-line bg-surface p-3 font-mono text-[13px] leading-snug compact:text-[11px]"
+        >
+          {transcript.map(({ line, output }, i) => (
+            <div key={i}>
+              <p className="font-semibold whitespace-pre-wrap text-accent">$ {line}</p>
+              {/* A table keeps its columns, and a long message wraps. */}
+              <pre className="w-max max-w-[max(100%,96ch)] whitespace-pre-wrap wrap-anywhere">{output}</pre>
+            </div>
+          ))}
+        </section>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,36 @@
+import { use, useEffect } from "react"
+import { seconds } from "../../../core/base/time.ts"
+import type { Attack } from "../../../teaching/lessons/contract.ts"
+import { useWorld } from "../../cluster/engine/world.ts"
+import { setHistoryRange, showView, useDiagramView } from "../../view-state/diagram-view.ts"
+import { closePane, closeTab, showSheet } from "../../view-state/settings.ts"
+import { RendersInPlace } from "../../widgets/slot.tsx"
+
+/** Gives the stage to an attack that compares two workloads: the diagram while it runs, and then their History. */
+export function useAttackFigure({ id, goals, compares }: Attack): void {
+  const names = use(RendersInPlace) ? undefined : compares
+  const from = useWorld(({ scenarioRun }) => scenarioRun?.marks.find(({ name }) => name === id)?.at)
+  const until = useWorld(({ scenarioRun }) => {
+    const times = goals.map((goal) => scenarioRun?.goals.find(({ name }) => name === goal.id)?.decidedAt)
+    return times.every((time) => time !== undefined) ? times.toSorted((a, b) => b - a)[0] : undefined
+  })
+  const isHistoryShown = useDiagramView(({ view }) => view === "history")
+  useEffect(() => {
+    if (!names || from === undefined) return undefined
+    closeTab("editor")
+    closePane("dock")
+    showSheet("diagram")
+    if (until === undefined) return undefined
+    showView("history")
+    return () => void showView("cluster")
+  }, [names, from, until])
+  // The History view forgets its range when the learner looks at another view.
+  useEffect(() => {
+    if (names && isHistoryShown && from !== undefined && until !== undefined)
+      setHistoryRange({
+        type: "zoom",
+        interval: { from: from / seconds(1), until: until / seconds(1) },
+        compares: names,
+      })
+  }, [names, from, until, isHistoryShown])
+}
