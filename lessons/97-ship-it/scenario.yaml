@@ -3,24 +3,29 @@ kind: Scenario
 metadata:
   name: ship-it
 spec:
+  let:
+    withoutDatabase: "['node-1', 'node-2', 'node-3'].filter(name, !pods('app=db').exists(p, p.node == name))"
+    crashingNode: >-
+      (withoutDatabase.filter(name, pods().exists(p, p.name.startsWith('shop-') && p.node == name && !p.terminating))
+      + withoutDatabase + ['node-1'])[0]
   timeline:
   - name: source
     at: 0s
     reveal: Never
     do:
       run: |-
-        mkdir -p ~/guestbook
-        cat > ~/guestbook/package.json <<'END'
+        mkdir -p ~/shop
+        cat > ~/shop/package.json <<'END'
         {
-          "name": "guestbook",
+          "name": "shop",
           "dependencies": {"express": "^5.1.0", "redis": "^5.8.0"}
         }
         END
-        cat > ~/guestbook/server.js <<'END'
+        cat > ~/shop/server.js <<'END'
         const express = require("express")
         const { createClient } = require("redis")
 
-        const { TITLE = "Untitled", DB_HOST = "localhost", DB_PASSWORD } = process.env
+        const { BANNER = "Welcome", DB_HOST = "localhost", DB_PASSWORD } = process.env
 
         const db = createClient({ socket: { host: DB_HOST }, password: DB_PASSWORD })
         let problem
@@ -31,32 +36,42 @@ spec:
         db.connect()
 
         const escape = (text) => text.replace(/[<>&]/g, (c) => `&#${c.charCodeAt(0)};`)
-        const page = (content) => `<title>${escape(TITLE)}</title>
-        <body style="font-family: sans-serif; margin: 1em">
-        <h1>${escape(TITLE)}</h1>
-        <form method="post" action="/sign">
-          <input name="text" aria-label="Your entry"> <button>Sign the guestbook</button>
-        </form>
-        ${content}\n`
+        const offer = (product) => `<li><img src="/static/${product}.svg" alt="">
+          <button name="product" value="${product}">Buy ${product}</button></li>`
+        const page = (status) => `<title>Stargazer</title>
+        <link rel="stylesheet" href="/static/shop.css">
+        <body class="blue"><header><b class="name">Stargazer</b></header>
+        <main><h1>${escape(BANNER)}</h1><p>${escape(status)}</p>
+        <form method="post" action="/order"><ul class="products">
+          ${["telescope", "orrery", "chart", "rocket"].map(offer).join("")}
+        </ul></form></main>\n`
+
+        // This stands for the work of building a real page.
+        function useCpu(millis) {
+          const end = Date.now() + millis
+          while (Date.now() < end);
+        }
 
         const withDatabase = (handler) => async (request, response) => {
           try {
             if (!db.isReady) throw new Error(problem)
             await handler(request, response)
           } catch (error) {
-            response.status(503).send(page(`<p>No database: ${escape(error.message)}</p>`))
+            response.status(503).send(page(`No database: ${error.message}`))
           }
         }
 
         const app = express()
         app.use(express.urlencoded())
+        app.use("/static", express.static(`${__dirname}/static`))
         app.get("/healthz", (request, response) => response.send("ok\n"))
         app.get("/", withDatabase(async (request, response) => {
-          const entries = await db.lRange("entries", 0, 19)
-          response.send(page(entries.map((entry) => `<p>${escape(entry)}</p>`).join("")))
+          const orders = await db.lRange("orders", 0, 4)
+          useCpu(200)
+          response.send(page(`Latest orders: ${orders.join(", ") || "none"}`))
         }))
-        app.post("/sign", withDatabase(async (request, response) => {
-          await db.lPush("entries", request.body.text)
+        app.post("/order", withDatabase(async (request, response) => {
+          await db.lPush("orders", request.body.product)
           response.redirect(303, "/")
         }))
 
@@ -67,35 +82,75 @@ spec:
 
         process.on("SIGTERM", () => process.exit(0))
         END
+  - name: pictures
+    at: 0s
+    reveal: Never
+    do:
+      run:
+        shell: pictures
+        line: |-
+          mkdir -p ~/shop/static
+          for file in shop.css telescope.svg orrery.svg chart.svg rocket.svg; do
+            docker run --rm --entrypoint cat orrery.dev/shop/site:1.0 /usr/share/nginx/html/static/$file > ~/shop/static/$file
+          done
+          docker rmi orrery.dev/shop/site:1.0
+  # The ingress controller and DNS run on the control plane's machine, so that a crash tests only the shop.
   - name: ingress-controller
     at: 0s
     reveal: Never
-    do: {kubectl: apply -f /opt/addons/ingress-nginx.yaml}
+    do:
+      run:
+        shell: add-ons
+        line: |-
+          role=node-role.kubernetes.io/control-plane
+          patch="spec: {template: {spec: {nodeSelector: {$role: ''}, tolerations: [{key: $role, effect: NoSchedule}]}}}"
+          kubectl apply -f /opt/addons/ingress-nginx.yaml
+          kubectl patch daemonset -n ingress-nginx ingress-nginx-controller -p "$patch"
+          kubectl patch deployment -n kube-system coredns -p "$patch"
   - name: dns
     at: 0s
     reveal: Never
-    do: {run: {shell: dns, line: 'echo "$(minikube ip) guestbook.example" | sudo tee -a /etc/hosts'}}
-  - name: sign
-    when: "since('launch') > duration('0s')"
-    do: {run: "curl -s -d 'text=Greetings+from+launch+day' http://guestbook.example/sign"}
-  - name: visitors
-    after: sign
-    do: {traffic: {name: visitors, to: svc/guestbook, rps: 15}}
-  - name: release
-    when: "since('launch') > duration('5s')"
-    do: {kubectl: rollout restart deployment guestbook}
-  - name: calm
-    when: "since('release') > duration('45s') && workload('Deployment', 'guestbook').rolledOut || since('release') > duration('3m')"
+    do: {run: {shell: dns, line: 'echo "10.0.0.10 shop.example" | sudo tee -a /etc/hosts'}}
+  - name: save
+    when: happened('working')
     reveal: Never
-    do: {traffic: {name: visitors, rps: 2}}
-  - name: hang
-    when: "since('calm') > duration('1s') && workload('Deployment', 'guestbook').ready > 0"
-    fault: {kind: ServerHang, target: {names: ["{{ workload('Deployment', 'guestbook').pods.filter(p, p.ready)[0].name }}"]}}
-  - name: kill
-    when: >-
-      since('hang') > duration('5s') && pods('app=db').size() > 0
-      && (workload('Deployment', 'guestbook').pods.exists(p, p.restarts > 0 && p.ready) || since('hang') > duration('2m'))
-    fault: {kind: ContainerKill, target: {selector: app=db}}
-  - name: replace
-    when: "since('kill') > duration('15s') && pods('app=db').size() > 0"
-    fault: {kind: PodKill, target: {selector: app=db}}
+    do:
+      run: |-
+        kubectl get deployment/shop service/shop -o json > /tmp/first-version.json
+        mkdir -p /tmp/broken
+        echo 'setInterval(() => console.log("Waiting for a migration"), 10000)' > /tmp/broken/server.js
+        printf 'FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nUSER 1000\nCMD ["node", "server.js"]\n' > /tmp/broken/Dockerfile
+        docker build --push -t registry.internal/shop:broken /tmp/broken
+  # A single replica is put on the node that will crash, so that both versions lose a Pod. The node returns before a Pod
+  # would be evicted, so this costs the copy nothing.
+  - name: copy
+    when: happened('launch')
+    reveal: Never
+    do:
+      run: |-
+        jq '{app: "first-version"} as $labels
+          | .items[] | {apiVersion, kind, metadata: {name: "first-version"}, spec}
+          | if .kind == "Service" then .spec |= {selector: $labels, ports: [.ports[0] | {port, targetPort}]}
+            else .spec.selector = {matchLabels: $labels} | .spec.template.metadata = {labels: $labels}
+              | if .spec.replicas > 1 then . else .spec.template.spec.nodeName = "{{ crashingNode }}" end
+            end' /tmp/first-version.json | kubectl apply -f -
+  - {name: visitors, when: "since('copy') > duration('10s')", reveal: Never, do: {traffic: {name: shop, to: svc/shop, rps: 2}}}
+  - {name: first-visitors, after: visitors, reveal: Never, do: {traffic: {name: first-version, to: svc/first-version, rps: 2}}}
+  - name: crash
+    title: A node crashes
+    when: since('visitors') > duration('15s')
+    fault: {kind: NodeCrash, target: {names: ["{{ crashingNode }}"]}, duration: 70s}
+  - name: release
+    title: A bad release
+    when: since('crash') > duration('2m')
+    do: {kubectl: set image deployment shop first-version *=registry.internal/shop:broken}
+  - name: undo
+    title: Rolled back
+    when: since('release') > duration('31s')
+    do: {kubectl: rollout undo deployment shop first-version}
+  - {name: rush, title: A rush, when: "since('undo') > duration('25s')", do: {traffic: {name: shop, rps: 7}}}
+  - {name: first-rush, after: rush, reveal: Never, do: {traffic: {name: first-version, rps: 7}}}
+  - {name: peak, title: Its peak, when: "since('rush') > duration('50s')", do: {traffic: {name: shop, rps: 18}}}
+  - {name: first-peak, after: peak, reveal: Never, do: {traffic: {name: first-version, rps: 18}}}
+  - {name: calm, when: "since('peak') > duration('35s')", reveal: Never, do: {traffic: {name: shop, rps: 0}}}
+  - {name: first-calm, after: calm, reveal: Never, do: {traffic: {name: first-version, rps: 0}}}
