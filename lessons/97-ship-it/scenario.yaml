@@ -121,8 +121,6 @@ spec:
         echo 'setInterval(() => console.log("Waiting for a migration"), 10000)' > /tmp/broken/server.js
         printf 'FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nUSER 1000\nCMD ["node", "server.js"]\n' > /tmp/broken/Dockerfile
         docker build --push -t registry.internal/shop:broken /tmp/broken
-  # A single replica is put on the node that will crash, so that both versions lose a Pod. The node returns before a Pod
-  # would be evicted, so this costs the copy nothing.
   - name: copy
     when: happened('launch')
     reveal: Never
@@ -132,8 +130,13 @@ spec:
           | .items[] | {apiVersion, kind, metadata: {name: "first-version"}, spec}
           | if .kind == "Service" then .spec |= {selector: $labels, ports: [.ports[0] | {port, targetPort}]}
             else .spec.selector = {matchLabels: $labels} | .spec.template.metadata = {labels: $labels}
-              | if .spec.replicas > 1 then . else .spec.template.spec.nodeName = "{{ crashingNode }}" end
             end' /tmp/first-version.json | kubectl apply -f -
+  # A single replica is put on the node that will crash, so that both versions lose a Pod. The node returns before a Pod
+  # would be evicted, so this costs the copy nothing.
+  - name: place
+    when: deployment('first-version').replicas == 1
+    reveal: Never
+    do: {kubectl: 'patch deployment first-version -p "spec: {template: {spec: {nodeName: {{ crashingNode }} } } }"'}
   - {name: visitors, when: "since('copy') > duration('10s')", reveal: Never, do: {traffic: {name: shop, to: svc/shop, rps: 2}}}
   - {name: first-visitors, after: visitors, reveal: Never, do: {traffic: {name: first-version, to: svc/first-version, rps: 2}}}
   - name: crash
@@ -143,14 +146,16 @@ spec:
   - name: release
     title: A bad release
     when: since('crash') > duration('2m')
-    do: {kubectl: set image deployment shop first-version *=registry.internal/shop:broken}
+    do: {kubectl: set image deployment shop *=registry.internal/shop:broken}
+  - {name: first-release, after: release, reveal: Never, do: {kubectl: set image deployment first-version *=registry.internal/shop:broken}}
   - name: undo
     title: Rolled back
     when: since('release') > duration('31s')
-    do: {kubectl: rollout undo deployment shop first-version}
+    do: {kubectl: rollout undo deployment shop}
+  - {name: first-undo, after: undo, reveal: Never, do: {kubectl: rollout undo deployment first-version}}
   - {name: rush, title: A rush, when: "since('undo') > duration('25s')", do: {traffic: {name: shop, rps: 7}}}
   - {name: first-rush, after: rush, reveal: Never, do: {traffic: {name: first-version, rps: 7}}}
   - {name: peak, title: Its peak, when: "since('rush') > duration('50s')", do: {traffic: {name: shop, rps: 18}}}
   - {name: first-peak, after: peak, reveal: Never, do: {traffic: {name: first-version, rps: 18}}}
-  - {name: calm, when: "since('peak') > duration('35s')", reveal: Never, do: {traffic: {name: shop, rps: 0}}}
+  - {name: calm, when: "since('peak') > duration('29s')", reveal: Never, do: {traffic: {name: shop, rps: 0}}}
   - {name: first-calm, after: calm, reveal: Never, do: {traffic: {name: first-version, rps: 0}}}
