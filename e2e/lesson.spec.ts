@@ -89,11 +89,11 @@ test("a solved step keeps its picture until Continue, and then stays above the n
   for (const address of (await explanation.innerText()).match(/10\.244\.\d+\.\d+/g)!)
     await expect(page.getByTestId("diagram-view")).toContainText(address)
   for (let step = 0; step < 2; step++) await skipStep(page)
-  await expect(explanation).toContainText(/\d\d requests succeeded and 0 failed/)
+  await expect(explanation).toContainText("A Service picks a Pod for each connection")
   await skipStep(page)
   await expect(page.getByTestId("summary")).toBeInViewport()
   await page.getByTestId("recall").click()
-  await expect(page.getByTestId("recalled")).toHaveText("They reach the Pods as before")
+  await expect(page.getByTestId("recalled")).toHaveText("None, although they are ready")
 })
 
 test("a run whose event does not happen says so, and a rewind undoes the change that prevented it @long", async ({

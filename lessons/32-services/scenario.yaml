@@ -5,13 +5,3 @@ metadata:
 spec:
   params:
     original: {pick: "[pods('app=api').map(p, p.name)]"}
-  timeline:
-  - name: users
-    when: "since('asked') > duration('0s')"
-    do: {traffic: {name: users, to: svc/web, rps: 2}}
-  - name: quiet
-    when: "since('thawed') > duration('0s')"
-    do: {traffic: {name: users, rps: 0}}
-  - name: freeze
-    when: "since('asked') > duration('1s')"
-    fault: {kind: StaleProxyRules, duration: 30s}

@@ -52,10 +52,12 @@ spec:
         - {name: DB_USER, value: shop}
         - {name: DB_PASSWORD, value: not-really-secret}
         - {name: CACHE_HOST, value: carts}
-        - {name: SHUTDOWN_DELAY_SECONDS, value: "3"}
+        # A Pod starts more slowly than it stops, so that a rollout visibly replaces one at a time.
+        - {name: STARTUP_SECONDS, value: "4"}
+        - {name: SHUTDOWN_DELAY_SECONDS, value: "2"}
         readinessProbe:
           httpGet: {path: /readyz, port: http}
-          periodSeconds: 2
+          periodSeconds: 1
 ---
 apiVersion: apps/v1
 kind: Deployment
