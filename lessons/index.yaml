@@ -14,6 +14,7 @@ paths:
   - 43-kubectl
   - 17-controllers
   - 32-services
+  - 32-exposing
   - 51-debugging
   - 50-probes
   - 38-rollouts
@@ -23,7 +24,6 @@ paths:
   - 36-volumes
   - 20-who-lands-where
   - 30-silent-node
-  - 16-api
   - 54-limits
   - 53-autoscaling
   - 71-rbac
@@ -73,6 +73,7 @@ tracks:
   - 43-kubectl
   - 17-controllers
   - 32-services
+  - 32-exposing
   - 51-debugging
   - 50-probes
   - 38-rollouts

@@ -1,0 +1,5 @@
+- {goal: choose, wrong: sleep 2; kubectl expose deployment blog --type=NodePort, says: depend on one node}
+- {goal: choose, wrong: sleep 2; kubectl expose deployment blog, says: changes its type}
+- {goal: choose, wrong: sleep 2; kubectl expose deployment blog --type=LoadBalancer --target-port=8080, says: Check port and targetPort}
+- {goal: choose, wrong: sleep 2; kubectl expose deployment blog --type=LoadBalancer, says: does not show the reports}
+- {goal: requested, valid: kubectl delete service web; kubectl expose deployment web --type=LoadBalancer --port=80 --target-port=8080}
