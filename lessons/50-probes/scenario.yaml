@@ -19,3 +19,8 @@ spec:
   - name: catalog
     when: "since('starting') > duration('0s')"
     do: {apply: catalog.yaml}
+  - name: customers
+    when: "since('probed') > duration('0s')"
+    do: {traffic: {name: customers, to: svc/web, rps: 2}}
+  # Without a probe, the Pods are ready before they listen.
+  openWhen: pods('app=web').all(p, logs(p.name).contains('listening on')) && reaches('laptop', 'http://node-1:30080')
