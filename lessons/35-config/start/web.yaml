@@ -17,7 +17,7 @@ spec:
         image: orrery.dev/shop/web:1.0
         env:
         - name: API_URL
-          value: http://backend
+          value: http://api
         volumeMounts:
         - name: config
           mountPath: /config
