@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
-  name: notes
+  name: orders
 spec:
   storageClassName: local
   accessModes: [ReadWriteOnce]
