@@ -22,3 +22,4 @@ spec:
   - name: green
     when: "since('recovered') > duration('0s')"
     do: {apply: green.yaml}
+  openWhen: reaches('laptop', 'http://node-1:30080')
