@@ -20,6 +20,7 @@ kind: Service
 metadata:
   name: reviews
 spec:
+  type: NodePort
   selector: {app: reviews}
   ports:
-  - {port: 80, targetPort: 5678}
+  - {port: 80, targetPort: 5678, nodePort: 30081}
