@@ -1,9 +1,9 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: database
+  name: db
   labels:
-    app: database
+    app: db
 spec:
   affinity:
     nodeAffinity:
@@ -14,7 +14,7 @@ spec:
   tolerations:
   - {key: only, operator: Exists}
   containers:
-  - name: database
+  - name: db
     image: postgres:17
     env:
     - name: POSTGRES_PASSWORD

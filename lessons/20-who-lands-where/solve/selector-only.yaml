@@ -1,14 +1,14 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: database
+  name: db
   labels:
-    app: database
+    app: db
 spec:
   nodeSelector:
     disk: fast
   containers:
-  - name: database
+  - name: db
     image: postgres:17
     env:
     - name: POSTGRES_PASSWORD

@@ -1,16 +1,16 @@
 apiVersion: v1
 kind: Pod
 metadata:
-  name: database
+  name: db
   labels:
-    app: database
+    app: db
 spec:
   tolerations:
   - key: only
     value: database
     effect: NoSchedule
   containers:
-  - name: database
+  - name: db
     image: postgres:17
     env:
     - name: POSTGRES_PASSWORD

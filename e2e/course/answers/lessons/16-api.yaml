@@ -32,3 +32,22 @@
 - goal: repaired
   valid: |
     kubectl delete pod direct orders-api; curl localhost:8001/api/v1/namespaces/default/pods/release -X PATCH -H 'Content-Type: application/json-patch+json' -d '[{"op":"replace","path":"/spec/containers/0/image","value":"nginx:1.27"}]'
+- goal: bound
+  before: "follow until unscheduled\nstop control-plane/kube-scheduler\n"
+  wrong: |
+    kubectl delete pod manual
+    kubectl run manual --image=nginx:1.27 --overrides='{"spec": {"nodeName": "node-2"}}'
+  says: created with a nodeName
+- goal: restored
+  before: "follow until unscheduled\nstop control-plane/kube-scheduler\nfollow until restored\nstart control-plane/kube-scheduler\n"
+  valid: |
+    kubectl delete pod manual direct; kubectl run automatic --image=busybox:1.37 --restart=Never -- true
+- goal: bound
+  before: "follow until unscheduled\nstop control-plane/kube-scheduler\n"
+  valid: |
+    kubectl delete pod direct
+    echo "{apiVersion: v1, kind: Binding, metadata: {name: manual}, target: {kind: Node, name: node-2}}" | kubectl create -f -
+- goal: restored
+  before: "follow until unscheduled\nstop control-plane/kube-scheduler\nfollow until restored\nstart control-plane/kube-scheduler\n"
+  valid: |
+    kubectl taint node node-2 only-; kubectl run automatic --image=nginx:1.27
