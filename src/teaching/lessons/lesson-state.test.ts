@@ -116,6 +116,7 @@ test("grades a number by its distance from the answer, and a choice by equality"
     "wrong",
     "wrong",
   ])
+  expect(["3", "4", "9"].map((answer) => verdictOf({ choices: [] }, answer, "6"))).toEqual(["wrong", "near", "wrong"])
   const choices = [{ id: "a", words: [] }]
   expect([verdictOf({ choices }, "a", "a"), verdictOf({ choices }, "a", "b")]).toEqual(["right", "wrong"])
 })

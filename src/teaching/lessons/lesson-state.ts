@@ -196,7 +196,7 @@ export type Verdict = "right" | "near" | "wrong"
 /**
  * How far a numeric guess may be from the correct value to count as "right" or as "near", as fractions of that value.
  */
-const tolerance = { right: 0.15, near: 0.5 } as const
+const tolerance = { right: 0.15, near: 0.45 } as const
 
 /** The result of a prediction; undefined until it is explained, or if there was no guess. */
 export function verdictIn(
