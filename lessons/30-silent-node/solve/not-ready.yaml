@@ -19,6 +19,6 @@ spec:
         tolerationSeconds: 20
       containers:
       - name: web
-        image: nginx:1.27
+        image: orrery.dev/shop/site:1.0
         ports:
         - containerPort: 80

@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
       - name: web
-        image: nginx:1.27
+        image: orrery.dev/shop/site:1.0
         ports:
         - containerPort: 80
 ---
@@ -23,9 +23,8 @@ kind: Service
 metadata:
   name: shop
 spec:
-  type: NodePort
+  type: LoadBalancer
   selector:
     app: shop
   ports:
   - port: 80
-    nodePort: 30080
