@@ -1,20 +1,20 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: api
+  name: web
 spec:
   replicas: 1
   selector:
     matchLabels:
-      app: api
+      app: web
   template:
     metadata:
       labels:
-        app: api
+        app: web
     spec:
       containers:
       - name: server
-        image: orrery.dev/server:1
+        image: registry.internal/web:1.0
         env:
         - name: CPU_MS
           value: "40"
@@ -26,10 +26,11 @@ spec:
 apiVersion: v1
 kind: Service
 metadata:
-  name: api
+  name: web
 spec:
+  type: LoadBalancer
   selector:
-    app: api
+    app: web
   ports:
   - port: 80
     targetPort: 8080

@@ -8,10 +8,10 @@
   says: about 100m
 - goal: fast
   valid: |
-    kubectl rollout undo deployment api; kubectl create configmap api --from-literal=CPU_MS=40; kubectl set env deployment/api --from=configmap/api
+    kubectl rollout undo deployment web; kubectl create configmap web --from-literal=CPU_MS=40; kubectl set env deployment/web --from=configmap/web
 - goal: fast
   wrong: |
-    kubectl set resources deployment/api --limits=cpu=300m
+    kubectl set resources deployment/web --limits=cpu=300m
   says: With this limit
 - goal: guaranteed
   wrong: |
@@ -19,7 +19,7 @@
   says: "payments must run nginx:1.27"
 - goal: fast
   valid: |
-    kubectl set resources deployment/api --limits=cpu=1 --requests=cpu=40m
+    kubectl set resources deployment/web --limits=cpu=1 --requests=cpu=40m
 - goal: fast
   valid: |
-    kubectl set resources deployment/api --limits=cpu=0 --requests=cpu=0
+    kubectl set resources deployment/web --limits=cpu=0 --requests=cpu=0
