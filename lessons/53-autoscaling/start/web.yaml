@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
       - name: server
-        image: orrery.dev/server:1
+        image: registry.internal/web:1.0
         env:
         - name: CPU_MS
           value: "60"
@@ -24,6 +24,7 @@ kind: Service
 metadata:
   name: web
 spec:
+  type: LoadBalancer
   selector:
     app: web
   ports:
