@@ -1,29 +1,29 @@
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: status
+  name: shop
 spec:
   # The scenario scales it to 2, once node-3 is cordoned.
   replicas: 0
   selector:
-    matchLabels: {app: status}
+    matchLabels: {app: shop}
   template:
     metadata:
-      labels: {app: status}
+      labels: {app: shop}
     spec:
       containers:
       - name: web
-        image: registry.internal/status:1.0
+        image: registry.internal/shop:1.0
         readinessProbe:
-          httpGet: {path: /, port: 80}
+          httpGet: {path: /, port: 3000}
           periodSeconds: 2
 ---
 apiVersion: v1
 kind: Service
 metadata:
-  name: status
+  name: shop
 spec:
-  type: NodePort
-  selector: {app: status}
+  type: LoadBalancer
+  selector: {app: shop}
   ports:
-  - {port: 80, nodePort: 30080}
+  - {port: 80, targetPort: 3000}
