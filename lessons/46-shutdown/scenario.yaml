@@ -3,18 +3,37 @@ kind: Scenario
 metadata:
   name: shutdown-lesson
 spec:
+  openWhen: since('customers') > duration('2s') && reaches('laptop', 'http://shop.example')
   timeline:
+  - name: named
+    when: has(get('Service', 'checkout').status.loadBalancer.ingress)
+    reveal: Never
+    do:
+      run: echo "$(kubectl get service checkout -o jsonpath='{.status.loadBalancer.ingress[0].ip}') shop.example" | sudo tee -a /etc/hosts
   - name: first-release
     at: 0s
+    reveal: Never
     do:
       run: |-
         mkdir -p ~/checkout && cd ~/checkout
         cat > server.js <<'END'
         const http = require("node:http")
 
+        const page = `<style>
+          body { margin: 0; background: #eff4ff; font: 14px system-ui }
+          header { background: #1d4ed8; color: white }
+          header, h1 { font: bold 17px system-ui }
+          body > * { margin: 0; padding: 9px 14px }
+        </style>
+        <header>Stargazer</header>
+        <h1>Order placed</h1>
+        <p>Your telescope is on its way.</p>
+        `
+
         const server = http.createServer((request, response) => {
+          response.setHeader("Content-Type", "text/html")
           // Taking a payment takes a while.
-          setTimeout(() => response.end("Order placed\n"), 800)
+          setTimeout(() => response.end(page), 800)
         })
         server.listen(3000, () => console.log(`Listening as process ${process.pid}`))
         END
@@ -48,17 +67,19 @@ spec:
         END
         docker build -q --push -t registry.internal/checkout:1 .
         kubectl apply -f checkout.yaml
-        kubectl expose deployment checkout --port=80 --target-port=3000
+        kubectl expose deployment checkout --port=80 --target-port=3000 --type=LoadBalancer
   - name: customers
     when: "workload('Deployment', 'checkout').ready >= 3"
     do: {traffic: {name: customers, to: svc/checkout, rps: 1}}
   - name: delete
+    title: A Pod is deleted
     when: "since('deleting') > duration('0s') && since('customers') > duration('2s')"
     do: {kubectl: "delete pod {{ pods('app=checkout')[0].name }} --wait=false"}
   - name: rush
     when: "since('restarting') > duration('0s')"
     do: {traffic: {name: customers, rps: 40}}
   - name: restart
+    title: The rollout starts
     when: "since('restarting') > duration('1s')"
     do: {kubectl: rollout restart deployment checkout}
   - name: calm
