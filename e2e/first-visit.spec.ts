@@ -83,6 +83,12 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await pressButton(page, "Skip ahead")
   await expect(text).toContainText("Three Pods again")
   await pressButton(page, "Continue")
+  await expect(page.getByTestId("experiment")).toContainText("The shop is closed")
+  await page.getByRole("slider", { name: "Copies" }).press("ArrowRight")
+  await expect(page.getByTestId("experiment")).toContainText("The shop stays open")
+  await pressButton(page, "Continue")
+  await expect(text).toContainText("Two copies keep the shop open")
+  await pressButton(page, "Continue")
   await pressButton(page, "Release 2.0")
   await pressButton(page, "Continue")
   await expect(page.getByTestId("earned")).toContainText("4 of 4")
@@ -96,7 +102,7 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await press(page.locator("[data-testid=terminal]:focus-within"), "Escape", "Tab")
   await expect(page.locator("[data-here]")).toBeFocused()
   await pressButton(page, "Continue")
-  await expect(shop(page)).toContainText("Welcome to nginx")
+  await expect(shop(page)).toContainText("site 1.0")
 
   // The sandbox no longer leads to the completed lesson.
   await clickControl(page, "menu-sandbox")
