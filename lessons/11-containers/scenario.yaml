@@ -3,10 +3,15 @@ kind: Scenario
 metadata:
   name: containers
 spec:
+  openWhen: pods().exists(p, p.reason.contains('Image'))
   timeline:
+  - name: wrong-tag
+    at: 0s
+    reveal: Never
+    do: {kubectl: "run web --image=orrery.dev/shop/site:v1"}
   - name: hello
     when: "since('asked') > duration('1s')"
-    do: {kubectl: "run hello --image=busybox:1.37 --command -- echo hello"}
+    do: {kubectl: "run hello --image=orrery.dev/shop/site:1.0 --command -- echo hello"}
   - name: power-cut
     when: "since('unplug') > duration('3s')"
     fault: {kind: NodeCrash, target: {names: [node-1]}, duration: 10s}

@@ -5,7 +5,7 @@
 - {goal: running, valid: kubectl run toolbox --image=busybox:1.37 -- sleep infinity}
 - goal: started
   valid: |
-    kubectl run web --image=nginx:1.27 --port=80 --expose
+    kubectl delete pod web; kubectl run web --image=orrery.dev/shop/site:1.0 --port=80 --expose
 - goal: running
   wrong: |
     kubectl run toolbox --image=busybox:1.37 -- sh -c 'sleep $((24*60))'
@@ -33,7 +33,7 @@
     kubectl run spare --image=$(kubectl get pod web -o jsonpath='{.status.containerStatuses[0].imageID}')
 - goal: cached
   wrong: |
-    echo '{apiVersion: v1, kind: Pod, metadata: {name: spare, labels: {app: spare}}, spec: {containers: [{name: a, image: "nginx:1.27", command: [sleep, "9999"]}, {name: b, image: "busybox:1.37", command: [sh, -c, "echo hi > index.html; httpd -f"]}]}}' | kubectl apply -f -
+    echo '{apiVersion: v1, kind: Pod, metadata: {name: spare, labels: {app: spare}}, spec: {containers: [{name: a, image: "orrery.dev/shop/site:1.0", command: [sleep, "9999"]}, {name: b, image: "busybox:1.37", command: [sh, -c, "echo hi > index.html; httpd -f"]}]}}' | kubectl apply -f -
   says: but its web server does not answer
 - goal: running
   wrong: |
