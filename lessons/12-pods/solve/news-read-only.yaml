@@ -18,8 +18,8 @@ spec:
     - name: pages
       mountPath: /out
   - name: web
-    image: nginx:1.27
+    image: orrery.dev/shop/site:1.1
     volumeMounts:
     - name: pages
-      mountPath: /usr/share/nginx/html
+      mountPath: /usr/share/nginx/html/offers
       readOnly: true

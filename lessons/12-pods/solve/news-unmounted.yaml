@@ -18,4 +18,4 @@ spec:
     - name: pages
       mountPath: /out
   - name: web
-    image: nginx:1.27
+    image: orrery.dev/shop/site:1.1

@@ -7,7 +7,7 @@ metadata:
 spec:
   containers:
   - name: web
-    image: nginx:1.27
+    image: orrery.dev/shop/site:1.1
   - name: tools
     image: busybox:1.37
     command: [sleep, "86400"]
