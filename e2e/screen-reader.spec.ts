@@ -32,7 +32,7 @@ test("a lesson speaks its steps, its commands' output and what the diagram draws
   await page.getByRole("radio", { name: "Three Pods, one with a new name" }).press("Space")
   await page.getByRole("button", { name: "Submit answer" }).press("Enter")
   await announcements.expect(/Note the Pods' names and IP addresses/)
-  await expect(page.getByRole("group", { name: "Step 2 of 8" })).toBeFocused()
+  await expect(page.getByRole("group", { name: "Step 2 of 7" })).toBeFocused()
   await expect(page.getByRole("button", { name: /^Pod web-.* IP 10\./ })).toHaveCount(3)
 
   await page.getByTestId("take-hint").click()

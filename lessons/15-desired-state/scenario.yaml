@@ -6,4 +6,4 @@ spec:
   timeline:
   - name: typo
     when: "since('release') > duration('3s')"
-    do: {kubectl: "set image deployment/web web=ngnix:1.27"}
+    do: {kubectl: "set image deployment/web web=orrery.dev/shop/stie:1.0"}

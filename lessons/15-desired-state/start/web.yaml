@@ -14,7 +14,7 @@ spec:
     spec:
       containers:
       - name: web
-        image: nginx:1.27
+        image: orrery.dev/shop/site:1.0
         ports:
         - containerPort: 80
 ---

@@ -7,7 +7,7 @@
   valid: |
     kubectl create deployment cache --image=docker.io/library/redis:7 -- redis-server --appendonly no; kubectl scale deployment cache --replicas=2
 - {goal: replaced, wrong: kubectl scale deployment web --replicas=4; sleep 5; kubectl scale deployment web --replicas=3, says: have not deleted one}
-- {goal: back, wrong: kubectl set image deployment/web web=nginx:latest, says: must run nginx:1.27}
+- {goal: back, wrong: kubectl set image deployment/web web=orrery.dev/shop/site:2.0, says: must run orrery.dev/shop/site:1.0}
 - {goal: cache, wrong: kubectl create deployment cache --image=redis:7 --replicas=2; kubectl scale deployment web --replicas=1, says: fewer than its 5 replicas}
 - goal: replaced
   wrong: |
