@@ -13,7 +13,7 @@ spec:
     metadata: {labels: {app: web}}
     spec:
       containers:
-      - {name: web, image: "nginx:1.27"}
+      - {name: web, image: "orrery.dev/shop/site:1.0"}
 ---
 apiVersion: v1
 kind: Namespace
@@ -29,4 +29,20 @@ spec:
     metadata: {labels: {app: web}}
     spec:
       containers:
-      - {name: web, image: "nginx:1.27"}
+      - {name: web, image: "orrery.dev/shop/site:3.0"}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: production}
+spec:
+  type: NodePort
+  selector: {app: web}
+  ports: [{port: 80, nodePort: 30080}]
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web, namespace: staging}
+spec:
+  type: NodePort
+  selector: {app: web}
+  ports: [{port: 80, nodePort: 30081}]
