@@ -14,4 +14,12 @@ spec:
     spec:
       containers:
       - name: web
-        image: nginx:1.27
+        image: orrery.dev/shop/site:1.0
+---
+apiVersion: v1
+kind: Service
+metadata: {name: web}
+spec:
+  type: NodePort
+  selector: {app: web}
+  ports: [{port: 80, nodePort: 30080}]
