@@ -6,4 +6,17 @@ spec:
   timeline:
   - name: test
     when: "since('asked') > duration('1s')"
-    do: {kubectl: "run test -n staging --image=busybox:1.37 --restart=Never -- wget -qO- http://api.production"}
+    do: {kubectl: "run test -n staging --image=busybox:1.37 --restart=Never -- sh -c 'wget -qO- http://web.production | grep -o v[0-9].0'"}
+  # This also creates the Service, for a learner who skipped that task.
+  - name: finalizer
+    when: happened('called')
+    reveal: Never
+    do:
+      run: |
+        kubectl get namespace staging || kubectl create namespace staging
+        kubectl get service web -n staging || kubectl create service clusterip web --tcp=80 -n staging
+        kubectl scale deployment uptime-monitor -n tools --replicas=0
+        kubectl patch service web -n staging --type=merge -p '{"metadata": {"finalizers": ["shop.example/uptime-monitor"]} }'
+  - name: force
+    when: "since('forcing') > duration('1s')"
+    do: {kubectl: delete service web -n staging --force --wait=false}

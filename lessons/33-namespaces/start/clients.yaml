@@ -12,14 +12,18 @@ spec:
       labels:
         app: dashboard
     spec:
+      terminationGracePeriodSeconds: 1
       containers:
-      - name: server
-        image: orrery.dev/server:1
+      - name: fetcher
+        image: orrery.dev/shop/dashboard:1.0
         env:
-        - name: TEXT
-          value: Dashboard
         - name: CALLS
-          value: http://api
+          value: http://web
+        volumeMounts: [{name: page, mountPath: /out}]
+      - name: server
+        image: nginx:1.27
+        volumeMounts: [{name: page, mountPath: /usr/share/nginx/html}]
+      volumes: [{name: page, emptyDir: {}}]
 ---
 apiVersion: v1
 kind: Service
@@ -30,7 +34,7 @@ spec:
   selector:
     app: dashboard
   ports:
-  - {port: 80, targetPort: 8080, nodePort: 30080}
+  - {port: 80, nodePort: 30090}
 ---
 apiVersion: v1
 kind: Pod

@@ -6,33 +6,26 @@ metadata:
 apiVersion: apps/v1
 kind: Deployment
 metadata:
-  name: api
+  name: web
   namespace: production
 spec:
   replicas: 1
   selector:
     matchLabels:
-      app: api
+      app: web
   template:
     metadata:
       labels:
-        app: api
+        app: web
     spec:
       containers:
-      - name: server
-        image: orrery.dev/server:1
-        env:
-        - name: TEXT
-          value: production data
+      - name: web
+        image: orrery.dev/shop/site:1.0
 ---
 apiVersion: v1
 kind: Service
-metadata:
-  name: api
-  namespace: production
+metadata: {name: web, namespace: production}
 spec:
-  selector:
-    app: api
-  ports:
-  - port: 80
-    targetPort: 8080
+  type: NodePort
+  selector: {app: web}
+  ports: [{port: 80, nodePort: 30080}]
