@@ -153,9 +153,11 @@ spec:
     when: since('release') > duration('31s')
     do: {kubectl: rollout undo deployment shop}
   - {name: first-undo, after: undo, reveal: Never, do: {kubectl: rollout undo deployment first-version}}
-  - {name: rush, title: A rush, when: "since('undo') > duration('25s')", do: {traffic: {name: shop, rps: 7}}}
-  - {name: first-rush, after: rush, reveal: Never, do: {traffic: {name: first-version, rps: 7}}}
-  - {name: peak, title: Its peak, when: "since('rush') > duration('50s')", do: {traffic: {name: shop, rps: 18}}}
-  - {name: first-peak, after: peak, reveal: Never, do: {traffic: {name: first-version, rps: 18}}}
+  - {name: rush, title: A rush, when: "since('undo') > duration('25s')", do: {traffic: {name: shop, rps: 6}}}
+  - {name: first-rush, after: rush, reveal: Never, do: {traffic: {name: first-version, rps: 6}}}
+  - {name: growth, when: "since('rush') > duration('35s')", reveal: Never, do: {traffic: {name: shop, rps: 10}}}
+  - {name: first-growth, after: growth, reveal: Never, do: {traffic: {name: first-version, rps: 10}}}
+  - {name: peak, title: Its peak, when: "since('rush') > duration('70s')", do: {traffic: {name: shop, rps: 15}}}
+  - {name: first-peak, after: peak, reveal: Never, do: {traffic: {name: first-version, rps: 15}}}
   - {name: calm, when: "since('peak') > duration('29s')", reveal: Never, do: {traffic: {name: shop, rps: 0}}}
   - {name: first-calm, after: calm, reveal: Never, do: {traffic: {name: first-version, rps: 0}}}
