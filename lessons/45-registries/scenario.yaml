@@ -40,7 +40,7 @@ spec:
           response.end(fs.readFileSync("index.html", "utf8"))
         }).listen(3000)
 
-        process.on("SIGTERM", () => process.exit(0))
+        process.on("SIGTERM", () => setTimeout(() => process.exit(0), 2000))
         END
         cat > Dockerfile <<'END'
         FROM node:22-alpine
