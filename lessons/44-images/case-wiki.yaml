@@ -10,12 +10,10 @@ spec:
     do:
       run: |-
         mkdir ~/wiki && cd ~/wiki
-        echo 'require("http").createServer((_, r) => r.end("ok")).listen(5000, () => console.log("Listening on port 5000"))' > server.js
         cat > Dockerfile <<'END'
-        FROM node:22-alpine
-        COPY server.js .
+        FROM orrery.dev/server:1
+        ENV PORT=5000
         EXPOSE 80
-        CMD ["node", "server.js"]
         END
         docker build -q -t wiki:1 .
         docker run -d --name wiki -p 9000:80 wiki:1
