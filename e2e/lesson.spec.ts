@@ -92,9 +92,9 @@ test("a solved step keeps its picture until Continue, and then stays above the n
   await page.getByTestId("finish-experiment").click()
   await expect(explanation).toContainText("A Service picks a Pod for each connection")
   await skipStep(page)
+  await expect(page.getByTestId("case-evidence")).toContainText("$ kubectl")
+  await page.getByTestId("leave-out").click()
   await expect(page.getByTestId("summary")).toBeInViewport()
-  await page.getByTestId("recall").click()
-  await expect(page.getByTestId("recalled")).toHaveText("None, although they are ready")
 })
 
 test("a run whose event does not happen says so, and a rewind undoes the change that prevented it @long", async ({

@@ -18,7 +18,8 @@ export const selectors = {
   lesson: "[data-region=task]",
   taskStatement: "[data-task] :is(p, li > button)",
   taskControl: "[data-task-actions] :is(button, a, output:not(:empty)), [data-testid=standing], [data-testid=outcome]",
-  code: "pre:not([data-testid=excerpt]), code, textarea, .view-line > span",
+  // The tables in a case's output scroll sideways on a phone.
+  code: "pre:not([data-testid=excerpt], [data-testid=case-evidence] pre), code, textarea, .view-line > span",
   /** Long YAML scrolls by itself, so that it opens at the lines that matter. */
   excerpt: "[data-testid=excerpt], [data-testid=object-editor], [data-testid=manifest]",
   message: "[data-testid=message]:not([data-source=waiting])",
@@ -60,7 +61,13 @@ export class Controls {
     await this.#page.locator(selectors.diagram).waitFor({ state: "attached" })
     const loading = `${selectors.diagram}[data-view=metrics]:not(:has(button)), ${selectors.panel}[aria-busy=true]`
     await this.#page.locator(loading).first().waitFor({ state: "detached" })
-    if ((await this.#page.locator("[data-case]").count()) > 0) await this.#page.getByTestId("case-evidence").waitFor()
+  }
+
+  /** Whether the page asks the lesson's case. If so, this waits for its evidence. */
+  async asksCase(): Promise<boolean> {
+    if ((await this.#page.locator("[data-case]").count()) === 0) return false
+    await this.#control("case-evidence").waitFor()
+    return true
   }
 
   async leaveCase(): Promise<void> {
@@ -70,8 +77,7 @@ export class Controls {
 
   /** Presses Continue, unless the page shows this step already. Returns whether it did. */
   async continueTowards(step: number): Promise<boolean> {
-    const target =
-      step < this.#lesson.steps.length ? this.#step(step) : this.#control("earned").or(this.#control("case"))
+    const target = step < this.#lesson.steps.length ? this.#step(step) : this.#control("earned")
     await target.or(this.#control("continue")).first().waitFor({ state: "attached" })
     if ((await target.count()) > 0) return false
     await this.#control("continue").click()

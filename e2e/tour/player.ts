@@ -42,13 +42,13 @@ export class Player {
     for (const action of solution) await this.#do(action)
     while (this.#step) await this.#finishStep()
     await this.#showStep()
-    await this.#answerCase()
   }
 
   /** A wrong answer gets the longer verdict. */
   async #answerCase(): Promise<void> {
     const [asked] = this.#lesson.cases ?? []
     if (!asked) return
+    await this.#look(this.moment("opened"))
     const { choices, truth } = asked.question
     await this.#controls.predict(asked.question, choices.find(({ id }) => id !== truth)?.id ?? "")
     await this.#look(this.moment("done"))
@@ -130,6 +130,7 @@ export class Player {
 
   async #lookAtNewStep(): Promise<void> {
     this.#usedTerminal = false
+    if (await this.#controls.asksCase()) return this.#answerCase()
     await this.#look(this.moment("opened"))
     const task = this.#lesson.steps.find((_, index) => index >= this.#position && this.#waitsAt(index))
     if (task?.type !== "check") return

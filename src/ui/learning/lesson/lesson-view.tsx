@@ -1,4 +1,4 @@
-import { useMemo, useRef, useState, type ReactNode } from "react"
+import { useEffect, useMemo, useRef, useState, type ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
@@ -19,7 +19,8 @@ import { PartActions } from "./part-actions.tsx"
 import { ReadingArea } from "./reading-area.tsx"
 import { continueTo } from "./runner/advance.ts"
 import { useHoldEvidence } from "../../view-state/evidence.ts"
-import { closingCase } from "../../../teaching/lessons/lesson-state.ts"
+import { closingCase, isAtEnd } from "../../../teaching/lessons/lesson-state.ts"
+import { evidenceOf } from "../case/simulate-case.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -57,7 +58,12 @@ export function LessonView({ lesson, journey: record }: Props): ReactNode {
   const nameOf = (index: number): string => partName(t, index, parts.length, lesson.lab?.hasIntro ?? false)
   const isSolved = isFinished && areSolved(lesson, part, record.walk)
   const isEnding = part.tasks.length === 0
-  const asked = isEnding ? closingCase(lesson, record.walk) : undefined
+  const dueCase = isAtEnd(lesson, record.walk) ? closingCase(lesson, record.walk) : undefined
+  const asked = isEnding ? dueCase : undefined
+  // The case is simulated while the learner reads the last outcome.
+  useEffect(() => {
+    if (dueCase) void evidenceOf(dueCase)
+  }, [dueCase])
   return (
     <>
       <Stepper
