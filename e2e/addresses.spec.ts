@@ -65,6 +65,8 @@ test("skipping everything completes nothing, and Back and reload continue the in
   const steps = page.getByTestId("way").getByRole("listitem")
   await expect(steps.first()).toBeVisible()
   for (const _ of await steps.all()) await skipStep(page, { mayMiss: true })
+  await reachInStep(page.getByTestId("case"))
+  await page.getByTestId("leave-out").click()
   await expect(await reachInStep(page.getByTestId("earned"))).toContainText("not completed")
   await expectAccessibleWithForcedColors(page)
   await page.getByTestId("step-1").click()

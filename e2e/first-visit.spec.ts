@@ -91,6 +91,11 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await pressButton(page, "Continue")
   await pressButton(page, "Release 2.0")
   await pressButton(page, "Continue")
+  await expect(page.getByTestId("case-evidence")).toContainText("Pods on node-1")
+  await page.getByRole("radio", { name: "It had only one Pod" }).press("Space")
+  await pressButton(page, "Submit answer")
+  await expect(page.getByTestId("case-verdict")).toContainText("Correct answerIts Pods shared one node")
+  await pressButton(page, "Continue")
   await expect(page.getByTestId("earned")).toContainText("4 of 4")
   await expect(shop(page)).toContainText("v2.0")
 
