@@ -137,3 +137,17 @@ for (const command of ["kubectl version", "echo Client Version"])
     await page.keyboard.type(`${command}\n`)
     await new Terminal(page).waitForOutput(/^Client Version/m)
   })
+
+test("days later, the course home asks a lesson's second case, and schedules its third", async ({ page }) => {
+  const recaps = [{ lesson: "start", prediction: "case/1", remembered: 1, dueAt: 1, askedAt: 0 }]
+  const progress = JSON.stringify({ version: 2, journeys: {}, scenarios: {}, recaps })
+  await page.addInitScript((text) => localStorage.setItem("orrery.progress.v2", text), progress)
+  await page.goto("/?page=course")
+  await expect(page.getByTestId("case")).toContainText("bakery")
+  await expect(page.getByTestId("case-evidence")).toContainText("Visits")
+  await page.getByRole("radio", { name: "A new version was released" }).check()
+  await page.getByTestId("guess").click()
+  await expect(page.getByTestId("reviews")).toContainText("in 7 days")
+  await expectAccessibleWithForcedColors(page)
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).toContain("case/2")
+})

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import {
   caseOfRecap,
-  firstCaseRecap,
+  recapAfterCase,
   recapKey,
   daysUntil,
   dueRecap,
@@ -63,7 +63,7 @@ test("reviews take a lesson's tasks in turn", () => {
 })
 
 test("each review asks another case, whether the last answer was right or wrong", () => {
-  const first = firstCaseRecap("services", 0)
+  const first = recapAfterCase("services", true, 0)!
   const reviews = [first, nextRecap(first, true, 0)!, nextRecap(first, false, 0)!]
   expect(reviews.map((each) => [caseOfRecap(each, ["a", "b", "c"]), daysUntil(each, 0)])).toEqual([
     ["b", 3],
@@ -74,6 +74,6 @@ test("each review asks another case, whether the last answer was right or wrong"
 })
 
 test("a lesson's case is reviewed besides its task", () => {
-  const recaps = [firstCaseRecap("services", 0), firstRecap("services", wholeLesson, 5 * day)]
+  const recaps = [recapAfterCase("services", true, 0)!, firstRecap("services", wholeLesson, 5 * day)]
   expect(withTaskReviews(recaps, () => ["service-repair"], [])).toEqual(recaps)
 })

@@ -39,14 +39,9 @@ export const firstRecap = (lesson: string, prediction: string, now: number): Rec
   askedAt: now,
 })
 
-/** The case at the end of the lesson counts as the first review, so the next one comes after the second interval. */
-export const firstCaseRecap = (lesson: string, now: number): Recap => ({
-  lesson,
-  prediction: caseReview(1),
-  remembered: 1,
-  dueAt: now + returnsAfterDays[1] * dayMillis,
-  askedAt: now,
-})
+/** The case at the end of a lesson counts as its first review. */
+export const recapAfterCase = (lesson: string, right: boolean, now: number): Recap | undefined =>
+  nextRecap(firstRecap(lesson, caseReview(0), now), right, now)
 
 /**
  * Reschedules a question: at the next interval after a correct answer, and tomorrow after a wrong one. Returns

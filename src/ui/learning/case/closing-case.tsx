@@ -9,16 +9,15 @@ import { TaskActionsSlot, TrialSlot } from "../../widgets/slot.tsx"
 import { useText } from "../../widgets/text.ts"
 import { CaseQuestion } from "./case-question.tsx"
 import { Evidence } from "./evidence.tsx"
+import { finishCase } from "./finish-case.ts"
 
 interface Props {
   readonly lesson: Lesson
   readonly asked: Case
-  /** The answer is "" if the case was skipped. */
-  readonly onDone: (answer: string) => void
 }
 
 /** The case before a lesson's summary. Its evidence covers the learner's own cluster, which it is not about. */
-export function ClosingCase({ lesson, asked, onDone }: Props): ReactNode {
+export function ClosingCase({ lesson, asked }: Props): ReactNode {
   const t = useText()
   const [answer, setAnswer] = useState<string>()
   const isSpoken = useSettings(({ screenReader }) => screenReader)
@@ -26,7 +25,13 @@ export function ClosingCase({ lesson, asked, onDone }: Props): ReactNode {
   const evidence = <Evidence asked={asked} />
   return (
     <Card icon={Search} title={t("lesson>case>title")} waits={answer === undefined}>
-      <CaseQuestion lesson={lesson} asked={asked} answer={answer} onAnswer={setAnswer} onSkip={() => onDone("")}>
+      <CaseQuestion
+        lesson={lesson}
+        asked={asked}
+        answer={answer}
+        onAnswer={setAnswer}
+        onSkip={() => finishCase(lesson, asked, "")}
+      >
         {isInText ? (
           evidence
         ) : (
@@ -40,7 +45,7 @@ export function ClosingCase({ lesson, asked, onDone }: Props): ReactNode {
       </CaseQuestion>
       {answer !== undefined && (
         <TaskActionsSlot.Content>
-          <Button variant="primary" onClick={() => onDone(answer)} data-testid="continue">
+          <Button variant="primary" onClick={() => finishCase(lesson, asked, answer)} data-testid="continue">
             {t("lesson>continue")}
             <ArrowRight size={14} aria-hidden="true" />
           </Button>

@@ -16,6 +16,7 @@ import { TaskStatusSlot } from "../../widgets/slot.tsx"
 import { GoalFeedback } from "../../tools/why/goal-feedback.tsx"
 import { startAttack, undoAttack } from "./runner/step-actions.ts"
 import { useAttackFigure } from "./use-attack-figure.ts"
+import { revealTab } from "../../view-state/settings.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -48,6 +49,7 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
   const retry = (): void => {
     setUndone(current)
     undoAttack(attack)
+    if (attack.compares) revealTab("terminal")
   }
   return (
     <Card icon={Zap} title={t("lesson>attack>title")} waits={waits}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import type { Case, Lesson } from "../../../teaching/lessons/contract.ts"
-import { setLessonRecord, type LessonRecord } from "../course/progress.ts"
+import type { LessonRecord } from "../course/progress.ts"
 import { scrollIntoView, holdInView } from "../../platform/scroll.ts"
 import { Earned } from "./ending.tsx"
 import { Success } from "./outcome.tsx"
@@ -14,7 +14,6 @@ import { reportHeight } from "./part-height.ts"
 import { pinTask } from "./pin-task.ts"
 import { StepMessage } from "./step-message.tsx"
 import { lazyComponent } from "../../widgets/lazy.tsx"
-import { withCaseAnswer } from "../../../teaching/lessons/lesson-state.ts"
 
 const ClosingCase = lazyComponent(async () => (await import("../case/closing-case.tsx")).ClosingCase)
 
@@ -71,15 +70,7 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
       <div className={`${column} px-(--gutter) py-4 not-has-[>:not(:empty)]:hidden compact:py-2`}>
         {isEnding && !asked && <Earned lesson={lesson} record={record} />}
         {lesson.lab && !isEnding && <LabNotes lesson={lesson} steps={part.text} />}
-        {asked ? (
-          <ClosingCase
-            lesson={lesson}
-            asked={asked}
-            onDone={(answer) => setLessonRecord(lesson.id, { walk: withCaseAnswer(record.walk, answer) })}
-          />
-        ) : (
-          render(part.text)
-        )}
+        {asked ? <ClosingCase lesson={lesson} asked={asked} /> : render(part.text)}
       </div>
       {!isEnding && (
         <div

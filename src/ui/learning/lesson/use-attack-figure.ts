@@ -3,7 +3,7 @@ import { seconds } from "../../../core/base/time.ts"
 import type { Attack } from "../../../teaching/lessons/contract.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { setHistoryRange, showView, useDiagramView } from "../../view-state/diagram-view.ts"
-import { closePane, closeTab, showSheet } from "../../view-state/settings.ts"
+import { closePane, closeTab, settings, showSheet } from "../../view-state/settings.ts"
 import { RendersInPlace } from "../../widgets/slot.tsx"
 
 /** Gives the stage to an attack that compares two workloads: the diagram while it runs, and then their History. */
@@ -18,7 +18,8 @@ export function useAttackFigure({ id, goals, compares }: Attack): void {
   useEffect(() => {
     if (!names || from === undefined) return undefined
     closeTab("editor")
-    closePane("dock")
+    // A listener would not notice that the terminal has closed.
+    if (!settings.getState().screenReader) closePane("dock")
     showSheet("diagram")
     if (until === undefined) return undefined
     showView("history")

@@ -15,6 +15,7 @@ import { Disclosure } from "./disclosure.tsx"
 import { rewind } from "./runner/step-actions.ts"
 import { setExperimentShown } from "../../view-state/staged-experiment.ts"
 import { openPlace } from "../home/place.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
 
 /**
  * The value of each expression in a lesson's text, as evaluated in the learner's cluster. An expression without a value
@@ -181,6 +182,8 @@ function OneWord({ word, values }: { readonly word: Inline; readonly values: Val
             <Words words={word.words} values={values} />
           </Term>
         )
+      // An embed has no course home.
+      if (isEmbedded && word.to.startsWith("course:")) return <Words words={word.words} values={values} />
       if (!/^https?:/.test(word.to))
         return (
           <PageLink to={word.to}>

@@ -12,7 +12,7 @@ import {
   type Transition,
   effectsOf,
 } from "../../../../teaching/lessons/lesson-state.ts"
-import { firstCaseRecap, firstRecap, wholeLesson } from "../../../../teaching/lessons/recap.ts"
+import { firstRecap, wholeLesson } from "../../../../teaching/lessons/recap.ts"
 import { knownValues, type ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { creditUnaidedTasks } from "../../course/credit.ts"
 import { addRecaps, setLessonRecord, type LessonRecord } from "../../course/progress.ts"
@@ -156,7 +156,7 @@ async function applyEffect(lesson: Lesson, effect: Effect): Promise<void> {
   }
 }
 
-/** Completes a lesson, and schedules its reviews: its task and its cases or, if it has neither, its predictions. */
+/** Completes a lesson, and schedules its review: a task, or its predictions if it has neither tasks nor cases. */
 function finish(lesson: Lesson): void {
   const { walk, doneAt } = lessonRecordOf(lesson)
   const now = Date.now()
@@ -167,10 +167,7 @@ function finish(lesson: Lesson): void {
     setLessonRecord(lesson.id, { doneAt: now })
     const predictions = lesson.cases ? [] : [...new Set([...lesson.recap, ...wrong])]
     const asked = lesson.review?.length ? [wholeLesson] : predictions
-    addRecaps([
-      ...asked.map((id) => firstRecap(lesson.id, id, now)),
-      ...(lesson.cases ? [firstCaseRecap(lesson.id, now)] : []),
-    ])
+    addRecaps(asked.map((id) => firstRecap(lesson.id, id, now)))
   }
   const tasks = lesson.steps.flatMap((step, i) => (isTask(step) ? [walk.past[i]] : []))
   const points = tasks.filter((outcome) => outcome === "done").length
