@@ -36,7 +36,7 @@ spec:
         - host: zoo.example
           http:
             paths:
-            - {path: /, pathType: Prefix, backend: {service: {name: animals, port: {number: 8080}}}}
+            - {path: /, pathType: Prefix, backend: {service: {name: animals, port: {number: 3000}}}}
   experiment:
     duration: 4s
   goals:

@@ -121,6 +121,18 @@ spec:
         echo 'setInterval(() => console.log("Waiting for a migration"), 10000)' > /tmp/broken/server.js
         printf 'FROM node:22-alpine\nWORKDIR /app\nCOPY . .\nUSER 1000\nCMD ["node", "server.js"]\n' > /tmp/broken/Dockerfile
         docker build --push -t registry.internal/shop:broken /tmp/broken
+  # The learner's objects for a real cluster, without what this one has assigned to them.
+  - name: export
+    when: happened('launch')
+    reveal: Never
+    do:
+      run: |-
+        kubectl get configmap,secret,pvc,deployment,statefulset,service,ingress,hpa -o json | jq '.items[]
+          | select(.metadata.name | test("^(kubernetes|kube-root-ca.crt|first-version)$") | not)
+          | .metadata |= {name, labels}
+          | del(.status, .spec.clusterIPs, (.spec.clusterIP | select(. != "None")), .spec.volumeName, .spec.storageClassName)
+          ' | sed 's|"registry.internal/[^"]*"|"shop:1"|; s|"imagePullPolicy": "Always"|"imagePullPolicy": "IfNotPresent"|' |
+          kubectl create --dry-run=client -o yaml -f - > ~/launched.yaml
   - name: copy
     when: happened('launch')
     reveal: Never
