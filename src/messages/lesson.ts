@@ -43,6 +43,7 @@ export const lesson = {
     earlierIncident: "Try an incident on an earlier topic",
   },
   skip: "Skip",
+  countsAsHint: "This counts as a hint.",
   alone: "Explore on my own",
   later: "You can resume from the course.",
   type: "Insert in terminal",

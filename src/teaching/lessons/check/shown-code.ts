@@ -15,6 +15,12 @@ export interface ShownCommand {
   readonly fails: boolean
 }
 
+const validationFlag = " --dry-run=server"
+
+/** Whether the command only validates a manifest that the learner is to change, and so is no part of a solution. */
+export const validatesExample = ({ line, stdin }: ShownCommand): boolean =>
+  line.endsWith(validationFlag) && (stdin !== undefined || line.startsWith("kubectl patch "))
+
 /** The commands of a step and of its hints, in reading order. */
 export function shownCommands(
   lesson: Pick<Lesson, "steps">,
@@ -26,7 +32,7 @@ export function shownCommands(
     const text = filledIn(template, values)
     const fails = expects === "fails"
     if (language === "console") return commandsIn(text).map((line) => ({ line, host, fails }))
-    const dryRun = expects === "example" ? " --dry-run=server" : ""
+    const dryRun = expects === "example" ? validationFlag : ""
     if (isChange && step.type === "check" && step.edit) {
       const patch = singleQuoted(JSON.stringify(changePatch(step.edit.at, text)))
       return [{ line: `kubectl patch ${targetOf(step.edit)} --type=json -p ${patch}${dryRun}`, fails }]

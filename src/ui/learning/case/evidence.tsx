@@ -35,11 +35,11 @@ export function Evidence({ asked }: { readonly asked: Case }): ReactNode {
           aria-label={t("lesson>case>commands")}
           translate="no"
           dir="ltr"
-          className="space-y-3 overflow-x-auto rounded-card border border-line bg-surface p-3 font-mono text-[13px] leading-snug compact:text-[11px]"
+          className="space-y-3 overflow-x-auto rounded-card border border-line bg-surface p-3 leading-snug [&_pre]:text-[13px] compact:[&_pre]:text-[12px]"
         >
           {transcript.map(({ line, output }, i) => (
             <div key={i}>
-              <p className="font-semibold whitespace-pre-wrap text-accent">$ {line}</p>
+              <pre className="font-semibold whitespace-pre-wrap wrap-anywhere text-accent">$ {line}</pre>
               {/* A table keeps its columns, and a long message wraps. */}
               <pre className="w-max max-w-[max(100%,96ch)] whitespace-pre-wrap wrap-anywhere">{output}</pre>
             </div>

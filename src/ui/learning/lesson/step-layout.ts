@@ -61,7 +61,7 @@ export function stepLayout(lesson: Pick<Lesson, "steps">, place: StepPlace): Ste
   return {
     ...layout,
     editor: undefined,
-    hasTerminal: layout.hasTerminal || givesCommand(results),
+    hasTerminal: layout.hasTerminal || givesCommand(results) || linksIn(results).includes("view:terminal"),
     hasTimeline: layout.hasTimeline || linksIn(results).some((to) => to.startsWith("#")),
     surface: showsDiagram ? "diagram" : layout.surface,
   }

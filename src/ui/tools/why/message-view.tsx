@@ -39,8 +39,14 @@ export function MessageView({ choice: { shown, others }, children }: Props): Rea
 }
 
 function MessageText({ message: { text, onShown } }: { readonly message: Message }): ReactNode {
+  const t = useText()
   useEffect(() => onShown?.(), [onShown])
-  return <TextWithCode text={text} />
+  return (
+    <>
+      <TextWithCode text={text} />
+      {onShown && <span className="text-muted"> {t("lesson>countsAsHint")}</span>}
+    </>
+  )
 }
 
 export function Folded({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {

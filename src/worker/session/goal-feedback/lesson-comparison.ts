@@ -3,7 +3,7 @@ import { micros, minutes, seconds } from "../../../core/base/time.ts"
 import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Input } from "../../../core/sim/recording.ts"
-import { shownCommands } from "../../../teaching/lessons/check/shown-code.ts"
+import { shownCommands, validatesExample } from "../../../teaching/lessons/check/shown-code.ts"
 import { givenValues, stepsOfTask, type LessonTask } from "../../../teaching/lessons/task-text.ts"
 import {
   argumentChanges,
@@ -87,7 +87,7 @@ function solutionOf(task: LessonTask, inputs: readonly Input[]): readonly ShellC
   const [shell] = inputs.flatMap(({ body }) => (body.type === "terminal/line" ? (body.shell ?? []) : []))
   return stepsOfTask(task)
     .flatMap(({ step, values }) => shownCommands(task, step, values))
-    .filter(({ fails }) => !fails)
+    .filter((command) => !command.fails && !validatesExample(command))
     .map(({ line, stdin, host }) => ({
       line,
       ...(stdin && { stdin }),
