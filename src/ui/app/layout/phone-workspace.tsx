@@ -13,6 +13,7 @@ import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
 import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
+import { useDiagramView } from "../../view-state/diagram-view.ts"
 
 /** The task pane leaves the surface below it the room that it needs. */
 function taskHeight(shown: Tab | "diagram", showsExperiment: boolean): string {
@@ -31,6 +32,7 @@ function taskHeight(shown: Tab | "diagram", showsExperiment: boolean): string {
 export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): ReactNode {
   const hasDiagram = only === undefined
   const showsExperiment = useIsExperimentShown()
+  const showsComparison = useDiagramView(({ historyRange }) => "compares" in historyRange)
   const panes = useSettings((state) => state)
   const { arrangement, maximized, sheet } = panes
   // The reason for a failure is shown on the diagram.
@@ -46,6 +48,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
     : listedTabs(panes).filter((tab) => only.includes(tab))
   const tabs = isTaskTab ? (["lesson", ...surfaces] as const) : surfaces
   const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? surfaces[0] ?? "terminal"
+  const showsSite = shown === "diagram" && !showsExperiment && !showsComparison
   const diagram = hasDiagram && (
     <div
       className="flex h-full flex-col [container-type:size] one-pane:h-auto one-pane:[container-type:inline-size]"
@@ -55,8 +58,8 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       <div className="min-h-0 flex-1 one-pane:h-72 one-pane:flex-none">
         <DiagramArea hasNotice={false} />
       </div>
-      {shown === "diagram" && !showsExperiment && <BrowserPreview />}
-      {shown === "diagram" && !showsExperiment && <BrowserResponses />}
+      {showsSite && <BrowserPreview />}
+      {showsSite && <BrowserResponses />}
       {arrangement === "sandbox" && !showsExperiment && <CaptionStrip />}
       {isOnePane && <TimeBar />}
     </div>
