@@ -25,7 +25,7 @@ spec:
       metadata: {name: loans}
       spec:
         selector: {app: books}
-        ports: [{port: 80, targetPort: 8080}]
+        ports: [{name: http, port: 80, targetPort: 8080}]
   experiment:
     duration: 4s
   goals:

@@ -40,21 +40,34 @@ spec:
       spec:
         selector: {app: maths}
         ports: [{port: 80, targetPort: 8080}]
-      ---
-      apiVersion: networking.k8s.io/v1
-      kind: Ingress
-      metadata: {name: college}
-      spec:
-        ingressClassName: nginx
-        rules:
-        - host: college.example
-          http:
-            paths:
-            - {path: /, pathType: Prefix, backend: {service: {name: home, port: {number: 80}}}}
-            - {path: /courses, pathType: Prefix, backend: {service: {name: courses, port: {number: 80}}}}
-            - {path: /courses/maths, pathType: Exact, backend: {service: {name: maths, port: {number: 80}}}}
+  timeline:
+  - name: file
+    at: 0s
+    reveal: Never
+    do:
+      run:
+        line: cat > ingress.yaml && kubectl apply -f ingress.yaml
+        stdin: |
+          apiVersion: networking.k8s.io/v1
+          kind: Ingress
+          metadata: {name: college}
+          spec:
+            ingressClassName: nginx
+            rules:
+            - host: college.example
+              http:
+                paths:
+                - path: /
+                  pathType: Prefix
+                  backend: {service: {name: home, port: {number: 80}}}
+                - path: /courses
+                  pathType: Prefix
+                  backend: {service: {name: courses, port: {number: 80}}}
+                - path: /courses/maths
+                  pathType: Exact
+                  backend: {service: {name: maths, port: {number: 80}}}
   experiment:
-    duration: 4s
+    duration: 8s
   goals:
   - name: key
     expect: >-
