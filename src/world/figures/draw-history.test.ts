@@ -63,7 +63,13 @@ test("a Pod that is replaced under its name is old, and then new", () => {
 })
 
 test("a comparison of workloads has their requests in the given order, and the last one's Pods", () => {
-  const traffic = ["new", "other", "old"].map((name) => ({ name, succeeded: 5, failed: 1, errors: {}, counts: [requestCount(20, 30, 5, 1)] }))
+  const traffic = ["new", "other", "old"].map((name) => ({
+    name,
+    succeeded: 5,
+    failed: 1,
+    errors: {},
+    counts: [requestCount(20, 30, 5, 1)],
+  }))
   const history = historyWith({ traffic, lanes: [breaking("old", 30), breaking("new", 40)] })
   expect(drawWorkloads(history, { from: 20, until: 100 }, ["old", "new"]).rows).toMatchObject([
     { type: "requests", name: "old" },

@@ -28,7 +28,7 @@ import { openScenario } from "../../navigation/links.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { NextReview } from "./next-review.tsx"
 
-const CaseReview = lazyComponent(async () => (await import("../case/case-review.tsx")).CaseReview)
+const CaseReview = lazyComponent(async () => (await import("./case-review.tsx")).CaseReview)
 
 /** The reviews that are due, one at a time: a task of the bank, a case, or one of the lesson's questions. */
 export function RecapCard() {

@@ -13,9 +13,8 @@ import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
-import { openAssignment, openScenario, restartLesson } from "../../navigation/links.ts"
+import { openAssignment, openScenario, openSitePage, restartLesson } from "../../navigation/links.ts"
 import { useLessonOrder, useChosenPath, useDefaultPath } from "../course/chosen-path.ts"
-import { openPlace } from "../home/place.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -115,7 +114,7 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
   return (
     <ButtonRow>
       {isPathCompleted && (
-        <Button variant="primary" onClick={() => openPlace("lessons")} data-testid="next-path">
+        <Button variant="primary" onClick={() => openSitePage("lessons")} data-testid="next-path">
           {t("lesson>ending>nextPath")}
           <ArrowRight size={13} aria-hidden="true" />
         </Button>

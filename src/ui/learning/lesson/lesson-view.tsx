@@ -20,7 +20,7 @@ import { ReadingArea } from "./reading-area.tsx"
 import { continueTo } from "./runner/advance.ts"
 import { useHoldEvidence } from "../../view-state/evidence.ts"
 import { closingCase, isAtEnd } from "../../../teaching/lessons/lesson-state.ts"
-import { evidenceOf } from "../case/simulate-case.ts"
+import { evidenceOf } from "./case/simulate-case.ts"
 
 interface Props {
   readonly lesson: Lesson

@@ -15,7 +15,7 @@ import { pinTask } from "./pin-task.ts"
 import { StepMessage } from "./step-message.tsx"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 
-const ClosingCase = lazyComponent(async () => (await import("../case/closing-case.tsx")).ClosingCase)
+const ClosingCase = lazyComponent(async () => (await import("./case/closing-case.tsx")).ClosingCase)
 
 interface Props {
   readonly lesson: Lesson

@@ -14,7 +14,7 @@ import { Code, InlineCommand } from "./code.tsx"
 import { Disclosure } from "./disclosure.tsx"
 import { rewind } from "./runner/step-actions.ts"
 import { setExperimentShown } from "../../view-state/staged-experiment.ts"
-import { openPlace } from "../home/place.ts"
+import { openSitePage } from "../../navigation/links.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 
 /**
@@ -218,7 +218,7 @@ function PageLink({ to, children }: { readonly to: string; readonly children: Re
     if (pane) showTab(pane)
     else if (to.startsWith("browser:")) openUrl(to.slice("browser:".length))
     else if (to.startsWith("path:")) showRequestPath({ text: to.slice("path:".length) })
-    else if (to.startsWith("course:")) openPlace("course", to.slice("course:".length))
+    else if (to.startsWith("course:")) openSitePage("course", to.slice("course:".length))
     else showView(to.slice("diagram:".length))
     if (/^(diagram|path):/.test(to)) setExperimentShown(false)
   }

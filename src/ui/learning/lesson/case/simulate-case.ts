@@ -1,8 +1,8 @@
-import type { Case } from "../../../teaching/lessons/contract.ts"
-import type { ExperimentRequest, ExperimentResponse, RunEvidence } from "../../../worker/protocol/experiment.ts"
-import { experimentEngine } from "../../cluster/engine/connection.ts"
-import { loadBootSnapshot } from "../../cluster/opening/boot-snapshots.ts"
-import { randomId } from "../../platform/random-id.ts"
+import type { Case } from "../../../../teaching/lessons/contract.ts"
+import type { ExperimentRequest, ExperimentResponse, RunEvidence } from "../../../../worker/protocol/experiment.ts"
+import { experimentEngine } from "../../../cluster/engine/connection.ts"
+import { loadBootSnapshot } from "../../../cluster/opening/boot-snapshots.ts"
+import { randomId } from "../../../platform/random-id.ts"
 
 const simulated = new WeakMap<Case, Promise<RunEvidence | undefined>>()
 

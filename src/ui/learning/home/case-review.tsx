@@ -5,9 +5,9 @@ import { daysSince, nextRecap, type Recap } from "../../../teaching/lessons/reca
 import { Card } from "../../widgets/card.tsx"
 import { useText } from "../../widgets/text.ts"
 import { replaceRecap } from "../course/progress.ts"
-import { NextReview } from "../home/next-review.tsx"
-import { CaseQuestion } from "./case-question.tsx"
-import { Evidence } from "./evidence.tsx"
+import { NextReview } from "./next-review.tsx"
+import { CaseQuestion } from "../lesson/case/case-question.tsx"
+import { Evidence } from "../lesson/case/evidence.tsx"
 
 interface Props {
   readonly lesson: Lesson

@@ -1,9 +1,9 @@
 import { useEffect, useState, type ReactNode } from "react"
-import type { Case } from "../../../teaching/lessons/contract.ts"
-import type { RunEvidence } from "../../../worker/protocol/experiment.ts"
-import { Button } from "../../widgets/button.tsx"
-import { DrawingFigure } from "../../widgets/run-chart/drawing-figure.tsx"
-import { useText } from "../../widgets/text.ts"
+import type { Case } from "../../../../teaching/lessons/contract.ts"
+import type { RunEvidence } from "../../../../worker/protocol/experiment.ts"
+import { Button } from "../../../widgets/button.tsx"
+import { DrawingFigure } from "../../../widgets/run-chart/drawing-figure.tsx"
+import { useText } from "../../../widgets/text.ts"
 import { evidenceOf } from "./simulate-case.ts"
 
 /** The History and the commands of a case, as the simulator produces them. */

@@ -1,10 +1,10 @@
 import { Check, X } from "lucide-react"
 import { useId, type ReactNode } from "react"
-import type { Case, Lesson, Prediction } from "../../../teaching/lessons/contract.ts"
-import { holdInView } from "../../platform/scroll.ts"
-import { useText } from "../../widgets/text.ts"
-import { Guess, Question } from "../lesson/prediction.tsx"
-import { Blocks, type Values } from "../lesson/words.tsx"
+import type { Case, Lesson, Prediction } from "../../../../teaching/lessons/contract.ts"
+import { holdInView } from "../../../platform/scroll.ts"
+import { useText } from "../../../widgets/text.ts"
+import { Guess, Question } from "../prediction.tsx"
+import { Blocks, type Values } from "../words.tsx"
 
 interface Props {
   readonly lesson: Lesson
