@@ -140,7 +140,7 @@ spec:
       run: |-
         jq '{app: "first-version"} as $labels
           | .items[] | {apiVersion, kind, metadata: {name: "first-version"}, spec}
-          | if .kind == "Service" then .spec |= {selector: $labels, ports: [.ports[0] | {port, targetPort}]}
+          | if .kind == "Service" then .spec |= {selector: $labels, ports: [.ports[] | select(.port == 80) | {port, targetPort}]}
             else .spec.selector = {matchLabels: $labels} | .spec.template.metadata = {labels: $labels}
             end' /tmp/first-version.json | kubectl apply -f -
   # A single replica is put on the node that will crash, so that both versions lose a Pod. The node returns before a Pod
