@@ -74,7 +74,11 @@ function lessonFiles(body: string, fields: JsonObject = {}): Files {
 
 export function lessonWith(body: string, fields?: JsonObject): Lesson {
   const files = lessonFiles(`${body}\n:::check{goal="last"}\nThe last step.\n:::\n`, fields)
-  const lesson = readLesson({ ...files, "period.yaml": readText("lessons/50-probes/period.yaml") })
+  const lesson = readLesson({
+    ...files,
+    "period.yaml": readText("lessons/50-probes/period.yaml"),
+    "case-library.yaml": readText("lessons/32-services/case-library.yaml"),
+  })
   if ("problems" in lesson) throw new Error(stringify(lesson.problems))
   return lesson
 }
