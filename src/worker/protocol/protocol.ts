@@ -48,7 +48,14 @@ export type { Look } from "./diagram.ts"
 export type { EditorChoice } from "../../machine/shell/terminal.ts"
 
 /** `copiedAt` is set if the command runs in a copy of the cluster as it was then, and is not recorded. */
-export type TerminalOutput = MachineOutput & { readonly copiedAt?: Micros }
+export type TerminalOutput = (MachineOutput | LateInput) & { readonly copiedAt?: Micros }
+
+/** Text that the page sent to a command before it learned that the command had ended. It belongs to the shell. */
+interface LateInput {
+  readonly type: "terminal/late"
+  readonly run: string
+  readonly text: string
+}
 
 /**
  * A request from the page to the engine. The page polls with `frame` requests, at most one per animation frame and one

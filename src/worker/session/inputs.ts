@@ -18,8 +18,10 @@ export function act(state: SessionState, request: RequestOf<"act">): Promise<voi
   return submit(state, inputOf(request.action, local.kernel.hosts, receivedInputs), request.follow ?? false, request)
 }
 
-/** Forwards input to a terminal. Input for a command that has ended is dropped, like keys pressed too late. */
+/** Forwards input to a terminal. */
 export async function enter(state: SessionState, request: TerminalRequest): Promise<void> {
+  // The command may have ended since the last frame.
+  if (request.type === "type") state.drain()
   const terminal =
     request.type === "run"
       ? terminalAt(request.host, state.history.local.kernel.hosts, state.topology)
@@ -27,7 +29,7 @@ export async function enter(state: SessionState, request: TerminalRequest): Prom
   if (terminal === undefined)
     return request.type === "run"
       ? state.refuse({ why: because("console/none", { host: request.host ?? "" }) }, request)
-      : undefined
+      : state.outbox.returnLate(request)
   const input = inputOfRequest(request)
   if ("refused" in input) return state.refuse({ why: input.refused }, request)
   if (request.type === "run") state.outbox.expect(request.run, terminal, state.history.now)

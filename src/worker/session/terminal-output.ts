@@ -1,7 +1,7 @@
 import type { Json } from "../../core/base/json.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { hostOf, type ActorId, type HostLost } from "../../core/sim/types.ts"
-import type { TerminalOutput } from "../protocol/protocol.ts"
+import type { TerminalOutput, TerminalRequest } from "../protocol/protocol.ts"
 
 /**
  * `responseMax` is the most characters in one response, and `waitingMax` the most in the queue. Beyond `waitingMax`,
@@ -86,6 +86,11 @@ export class Outbox {
       this.#push(output as TerminalOutput)
     }
     if (this.#size > waitingMax) this.#cut()
+  }
+
+  /** Answers a request for a command that has ended. Entered text goes back to the page, and keys are dropped. */
+  returnLate(request: TerminalRequest): void {
+    if (request.type === "type") this.#push({ type: "terminal/late", run: request.run, text: request.text })
   }
 
   /** Ends the commands that were entered on a machine before it lost power. */

@@ -121,7 +121,9 @@ export class PageSession {
       ? terminalAt(request.host, cluster.kernel.hosts, topology)
       : this.#outbox.terminalOf(request.run)
     if (terminal === undefined)
-      return isLine ? this.#refuse(because("console/none", { host: request.host ?? "" }), request) : undefined
+      return isLine
+        ? this.#refuse(because("console/none", { host: request.host ?? "" }), request)
+        : this.#outbox.returnLate(request)
     const input = inputOfRequest(request)
     if ("refused" in input) return this.#refuse(input.refused, request)
     if (isLine) this.#outbox.expect(request.run, terminal, cluster.now)

@@ -349,8 +349,10 @@ export const newName = (): string => pendingRequests.name()
  * Sends input to a running command: text that the user enters, Ctrl-C, Ctrl-D, or the result of an edit or download.
  */
 export const sendToCommand = (
-  request: Extract<WorkerRequest, { type: "type" | "interrupt" | "eof" | "edited" | "downloaded" }>,
+  request: Extract<WorkerRequest, { type: "interrupt" | "eof" | "edited" | "downloaded" }>,
 ): void => handle?.send(request)
+
+export const typeIntoCommand = (run: string, text: string): void => handle && pendingRequests.type(handle, run, text)
 
 /** Requests completions at a position in a command line, without affecting the world. */
 export const complete = async (

@@ -95,6 +95,8 @@ export class PendingRequests {
    */
   readonly #pageLoadId = randomId().slice(0, 8)
   readonly #running = new Map<string, OutputListener>()
+  /** The running commands that the user has sent input to. */
+  readonly #withInput = new Set<string>()
   readonly #pending = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
 
   /** Starts a command and returns its ID. */
@@ -103,6 +105,12 @@ export class PendingRequests {
     this.#running.set(run, listener)
     engine.send({ type: "run", run, line, ...options })
     return run
+  }
+
+  /** Sends input to a running command. If it has ended meanwhile, its listener gets the text back. */
+  type(engine: EngineHandle, run: string, text: string): void {
+    this.#withInput.add(run)
+    engine.send({ type: "type", run, text })
   }
 
   /** Interrupts a command that this page no longer follows. The listener receives only its end. */
@@ -185,6 +193,7 @@ export class PendingRequests {
     const running = [...this.#running.values()]
     const lost = [...this.#pending].filter(([, pending]) => isLost(pending))
     this.#running.clear()
+    this.#withInput.clear()
     for (const [id] of lost) this.#pending.delete(id)
     for (const listener of running) listener(undefined)
     for (const [, { end }] of lost) end(undefined)
@@ -197,11 +206,13 @@ export class PendingRequests {
 
   #take(output: TerminalOutput): void {
     const listener = this.#running.get(output.run)
-    if (output.type === "terminal/end") this.#running.delete(output.run)
-    // Keep listening if the command left background jobs, which may print more. The listener is not passed `undefined`
-    // later, because the command has already ended.
-    if (output.type === "terminal/end" && output.jobs)
-      this.#running.set(output.run, (later) => later && listener?.(later))
+    if (output.type === "terminal/end") {
+      const hadInput = this.#withInput.delete(output.run)
+      // Keep listening if background jobs may print more, or if input may come back. The listener is not passed
+      // `undefined` later, because the command has already ended.
+      if (output.jobs || hadInput) this.#running.set(output.run, (later) => later && listener?.(later))
+      else this.#running.delete(output.run)
+    }
     listener?.(output)
   }
 }

@@ -144,6 +144,21 @@ test("lines that a command did not read run after it, and an unfinished one wait
   expect(await terminal.screen()).toMatch(/\$ ls\n.*\$ pwd\n.*\$ echo ha$/)
 })
 
+test("lines that reach the engine after their command has ended run in order, before an unfinished one", async () => {
+  const terminal = new TestTerminal()
+  terminal.session.press("sleep 1\rls\rpwd\recho ha")
+  const emitForSleep = terminal.emit
+  terminal.end()
+  emitForSleep({ type: "terminal/late", run: "", text: "ls\n" })
+  emitForSleep({ type: "terminal/late", run: "", text: "pwd\n" })
+  terminal.end()
+  terminal.end()
+  expect(terminal.calls.filter((each) => each.startsWith("run"))).toEqual(
+    ["sleep 1", "ls", "pwd"].map((line) => `run ${line} in shell-1`),
+  )
+  expect(await terminal.screen()).toMatch(/\$ ls\n.*\$ pwd\n.*\$ echo ha$/)
+})
+
 test("Ctrl-L keeps the prompt of a running program", async () => {
   const terminal = new TestTerminal()
   terminal.session.press("ssh node-1\r")

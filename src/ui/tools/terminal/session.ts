@@ -526,6 +526,7 @@ export class Session {
       this.#waiting = []
       return this.#finish(undefined)
     }
+    if (output.type === "terminal/late") return this.#enterLate(output.text)
     const { id, isInCopy } = this.#latestLine
     const { copiedAt } = output
     const isAbandoned = output.type === "terminal/end" && output.exit === interruptedExit
@@ -536,7 +537,7 @@ export class Session {
     if (copiedAt !== undefined) this.#transcript.markUnrecorded(id, this.#env.position().end)
   }
 
-  #show(run: string, line: string, output: TerminalOutput): void {
+  #show(run: string, line: string, output: Exclude<TerminalOutput, { type: "terminal/late" }>): void {
     switch (output.type) {
       case "terminal/out":
         return this.#append(output.text)
@@ -574,6 +575,16 @@ export class Session {
   #queueUnread(unread: string): void {
     this.#waiting = (this.#waiting.join("\n") + unread + this.#line.text).split("\n")
     this.#line = newLine(this.#history.lines)
+  }
+
+  /** Runs a line that was entered just as a command ended, before the line that the user has not finished. */
+  #enterLate(text: string): void {
+    if (this.#stopping) return
+    const unfinished = this.#waiting.pop() ?? ""
+    this.#waiting.push(...(text + unfinished + this.#line.text).split("\n"))
+    this.#line = newLine(this.#history.lines)
+    this.#draw()
+    this.#next()
   }
 
   #changeDirectory(directory: string | undefined): void {

@@ -9,6 +9,7 @@ import {
   onFrame,
   startLine,
   sendToCommand,
+  typeIntoCommand,
   hangUp,
   resume,
 } from "../../cluster/engine/connection.ts"
@@ -107,7 +108,7 @@ const environmentOf = (id: string, host: string | undefined, tracker: CommandTra
   },
   type(run, text) {
     tracker.type(text)
-    sendToCommand({ type: "type", run, text })
+    typeIntoCommand(run, text)
   },
   eof: (run) => sendToCommand({ type: "eof", run }),
   edited: (run, text) => sendToCommand({ type: "edited", run, text }),

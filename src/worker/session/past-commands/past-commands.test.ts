@@ -148,6 +148,15 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text).toBe("root@node-1:~# node-1\nroot@node-1:~# ")
   })
 
+  test.for([75, 100])("at %i s, a line for a command that has just ended goes back to the page", async (at) => {
+    await goTo(at)
+    const { run } = await type("true")
+    const before = await page.record()
+    await send({ type: "type", run, text: "pwd\n" })
+    expect(page.last("output")?.outputs).toEqual([{ type: "terminal/late", run, text: "pwd\n" }])
+    expect((await page.record()).recording["inputs"]).toEqual(before.recording["inputs"])
+  })
+
   test("the present's shell is not changed", async () => {
     await type("cd notes")
     await goTo(100)

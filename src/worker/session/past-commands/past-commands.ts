@@ -57,7 +57,7 @@ export class PastCommands {
     if (!this.#unrecorded.has(request.run)) return void this.#interrupts.push(request)
     const running = this.#running.get(request.run)
     const input = inputOfRequest(request)
-    if (!running) return
+    if (!running) return this.#state.outbox.returnLate(request)
     if ("refused" in input) return this.#state.refuse({ why: input.refused }, request)
     running.command.send(input)
     await running.command.respond(this.#state.soon)
