@@ -94,8 +94,16 @@ function variableOf(name: string, { method, target, headers, client, port, varia
   }
 }
 
+/** Where nginx's error pages depart from the standard reason phrases. */
+const pageReasons: Readonly<Record<number, string>> = {
+  401: "Authorization Required",
+  405: "Not Allowed",
+  503: "Service Temporarily Unavailable",
+  504: "Gateway Time-out",
+}
+
 export function errorPage(status: number, { variables }: Visit): WebResponse {
-  const title = statusLine(status)
+  const title = status in pageReasons ? `${status} ${pageReasons[status]}` : statusLine(status)
   const footer = `<hr><center>nginx/${variables["nginx_version"]}</center>`
   const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n${footer}\n</body>\n</html>\n`
   return http(status, body, { "content-type": "text/html" })

@@ -39,10 +39,12 @@ type Pending =
       /** The server being tried, followed by the fallbacks. */
       readonly peers: readonly Peer[]
     }
+  | { readonly type: "timed out"; readonly visit: Visit; readonly upstream: string }
 
 type Nginx = Server<Memory, Pending>
 
 const workerUid = 101
+const connectCheckMicros = 500_000
 
 const logged = (level: string, ...lines: readonly string[]): string =>
   lines.map((line) => `${stamps.error} [${level}] 1#1: ${line}\n`).join("")
@@ -88,6 +90,11 @@ export const nginx: Handler<Memory, Pending> = {
   },
   called(server, pending, result) {
     if (pending.type === "proxy") return proxied(server, pending, result)
+    if (pending.type === "timed out") {
+      const phase = result.type === "done" ? "reading response header from" : "connecting to"
+      const message = `upstream timed out (110: Connection timed out) while ${phase} upstream`
+      return logError(server, pending.visit, message, pending.upstream)
+    }
     const { loading, peer } = pending
     if (result.type === "failed") return emergency(server, `host not found in upstream "${peer.text}" in ${peer.place}`)
     resolve(server, { ...loading, addresses: { ...loading.addresses, [peer.host]: result.address } })
@@ -236,11 +243,17 @@ function proxied(server: Nginx, pending: Extract<Pending, { type: "proxy" }>, re
     return finish(server, request, visit, { scope, response: result.response })
   const why = result.type === "failed" ? result.why : "reset"
   const { errno, text } = errnoOf(why)
-  const upstream = `http://${result.address}:${peers[0]?.port}${routed.target}`
-  const failure = why === "timeout" ? "upstream timed out" : "connect() failed"
-  if (why === "unresolved") logError(server, visit, `${peers[0]?.host} could not be resolved (3: Host not found)`)
-  else
-    logError(server, visit, `${failure} (${errno}: ${text}) while connecting to upstream`, `, upstream: "${upstream}"`)
+  const { host = "", port = 0 } = peers[0] ?? {}
+  const upstream = `, upstream: "http://${result.address}:${port}${routed.target}"`
+  if (why === "unresolved") logError(server, visit, `${host} could not be resolved (3: Host not found)`)
+  else if (why === "timeout") {
+    // A call does not report its handshake. If a second connection is accepted, the server was only slow.
+    const check = { host: result.address, port, limitMicros: connectCheckMicros }
+    server.call(
+      { type: "call", ...check, request: { type: "container/connect" } },
+      { type: "timed out", visit, upstream },
+    )
+  } else logError(server, visit, `connect() failed (${errno}: ${text}) while connecting to upstream`, upstream)
   if (peers.length > 1) return forward(server, request, routed, peers.slice(1))
   const failed = { scope, response: errorPage(why === "timeout" ? 504 : 502, visit) }
   const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
