@@ -52,14 +52,15 @@ export function Palette() {
   const isThere = useWorld(({ hosts }) => hosts.size > 0)
   const targets = useMemo(() => (isThere ? targetsOf(t) : []), [t, isThere])
   const showsStrip = useShowsStrip()
+  const offersFaults = useOfferedPages().includes("instructors")
   const entries = useMemo(
     () => [
       ...actionsOfPage(t),
       ...actionsOfCluster(t, zonesOf(world.getState().hosts.values())).flat(),
-      ...menuEntries(t, showsStrip),
+      ...menuEntries(t, showsStrip, offersFaults),
       ...texts,
     ],
-    [t, texts, showsStrip],
+    [t, texts, showsStrip, offersFaults],
   )
   const found = useMemo(() => find(entries, targets, query), [entries, targets, query])
   const at = Math.min(activeIndex ?? 0, found.length - 1)
@@ -210,7 +211,7 @@ function Row({
 }
 
 /** What the menus of the header, the diagram, the editor and the terminal offer, besides the page's actions. */
-function menuEntries(t: Text, showsStrip: boolean): readonly Entry[] {
+function menuEntries(t: Text, showsStrip: boolean, offersFaults: boolean): readonly Entry[] {
   const { arrangement } = settings.getState()
   const isLab = lessonOn(currentScreen())?.lab !== undefined
   const files = (isLab ? [] : fileCommands(t)).map((action) => ({
@@ -222,7 +223,8 @@ function menuEntries(t: Text, showsStrip: boolean): readonly Entry[] {
     },
   }))
   if (arrangement === "exam") return files
-  const site = [arrangement === "sandbox" ? faultsAction(t) : sandboxAction(t), ...backupActions(t)]
+  const inSandbox = offersFaults ? [faultsAction(t)] : []
+  const site = [...(arrangement === "sandbox" ? inSandbox : [sandboxAction(t)]), ...backupActions(t)]
   return [
     ...(isLive || isEmbedded ? [] : site),
     ...files,
