@@ -63,6 +63,7 @@ test("an assigned drill has no preview, and a run after its debrief is practice"
   await item.click()
   await expect(note).toContainText("Attempt 1: counts")
   await expect(page.getByTestId("front").getByRole("button")).toHaveCount(1)
+  await expect(page.getByTestId("front")).toContainText(/Time limit: \d+ minutes/)
   await page.getByTestId("play-scenario").click()
   await expect(page.getByTestId("play-clock")).toBeVisible()
   for (const control of ["instructor", "reveal", "rehearse"]) await expect(page.getByTestId(control)).toBeHidden()

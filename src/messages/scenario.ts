@@ -47,6 +47,7 @@ export const scenario = {
     holds: "Passing · must hold for {{time}} more",
     unbroken: "Passing so far, based on reported status",
     left: "{{time}} left",
+    limit: "Time limit: {{time}}",
     passed: "Passed",
     failed: "Failed",
     points_one: "{{count}} point",

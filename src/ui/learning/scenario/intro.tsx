@@ -1,6 +1,8 @@
 import { FastForward, PenLine, Play } from "lucide-react"
 import { useState } from "react"
+import { parseDuration } from "../../../core/base/duration.ts"
 import { goalTitle } from "../../../core/base/goal-title.ts"
+import { spanText } from "../../platform/time.ts"
 import { useText } from "../../widgets/text.ts"
 import { isGraded } from "./assigned-drill.ts"
 import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-store.ts"
@@ -15,7 +17,10 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
   const isAssigned = isGraded(scenario.name)
-  const goals = (scenario.script.goals ?? []).map(({ name, title }) => goalTitle(name, title))
+  const goals = (scenario.script.goals ?? []).map(({ name, title, mode = "Eventually", within = "" }) => ({
+    title: goalTitle(name, title),
+    deadline: mode === "Eventually" ? parseDuration(within) : undefined,
+  }))
   return (
     <form
       className="grid gap-3"
@@ -35,9 +40,10 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
         <div className="text-small text-muted">
           <h3 className="font-medium">{t("scenario>goals>title")}</h3>
           <ul className="list-disc pl-4.5">
-            {goals.map((title, i) => (
+            {goals.map(({ title, deadline }, i) => (
               <li key={i}>
                 <bdi>{title}</bdi>
+                {deadline !== undefined && ` · ${t("scenario>goals>limit", { time: spanText(t, deadline) })}`}
               </li>
             ))}
           </ul>
