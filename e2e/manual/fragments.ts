@@ -170,12 +170,8 @@ export const fragmentCheckers: readonly Checker[] = [
     check: ({ text }) => expect(readHandlers(text)).not.toHaveProperty("error"),
   },
   {
-    name: "is valid PromQL, or has the error shown",
+    name: "is valid PromQL",
     claims: ({ page, language }) => page === "promql" && language === "text",
-    check({ text }) {
-      const [query = "", error] = text.trim().split(/\n(?=\d+:\d+: )/)
-      const parsed = parseQuery(query)
-      expect(parsed.ok ? undefined : parsed.error).toBe(error)
-    },
+    check: ({ text }) => expect(parseQuery(text)).not.toHaveProperty("error"),
   },
 ]
