@@ -1,7 +1,7 @@
 import { List } from "lucide-react"
 import type { ReactNode } from "react"
+import { translateMessage } from "../../messages/format.ts"
 import { Button } from "./button.tsx"
-import { useText } from "./text.ts"
 
 interface Props {
   readonly isText: boolean
@@ -13,7 +13,8 @@ interface Props {
 
 /** Switches a chart to its text alternative and back. */
 export function AsTextButton({ isText, onChange, className = "", labelClassName }: Props): ReactNode {
-  const label = useText()("history>asText")
+  // `useText` would add all of the page's messages to an embedded figure.
+  const label = translateMessage("history>asText")
   return (
     <Button
       data-no-export
