@@ -3,4 +3,4 @@ import { test } from "vitest"
 import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { answerCases } from "./check-answers.ts"
 
-test.each(sampleCases(answerCases, 40))("%s", (_, run) => run())
+test.each(sampleCases(answerCases, 20))("%s", (_, run) => run())

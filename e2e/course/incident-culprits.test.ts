@@ -115,7 +115,7 @@ describe("the culprits @long", () => {
     }
   })
 
-  test.for(sampleCases(catalogue.causes, 4))("of $id exist in its cluster", (cause) => {
+  test.for(sampleCases(catalogue.causes, 2))("of $id exist in its cluster", (cause) => {
     const cluster = openIncident(read(planOf(cause)).files)
     if (typeof cluster === "string") assert.fail(cluster)
     const culprits = cluster.scenarioRun?.diagnosis?.culprits ?? []

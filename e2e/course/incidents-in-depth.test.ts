@@ -19,7 +19,7 @@ describe("a drawn incident", () => {
   )
   const explained: boolean[] = []
 
-  for (const code of sampleCases(codes, 3)) {
+  for (const code of sampleCases(codes, 2)) {
     const plan = planIncident(catalogue, code)
     test(`${formatCode(code)} (${plan.causes.map(({ id }) => id).join(", ")}) is fair`, () => {
       const { problems, isExplained } = auditIncident(generateIncident(catalogue, plan))

@@ -11,7 +11,7 @@ import { variantsOf } from "./task-variants.ts"
 
 const bank = loadBank()
 
-test.each(sampleCases(bank, 5))("every variant of $id scores only right answers", { timeout: 300_000 }, (task) => {
+test.each(sampleCases(bank, 3))("every variant of $id scores only right answers", { timeout: 300_000 }, (task) => {
   expect(variantsOf(task).flatMap(auditTaskSet)).toEqual([])
 })
 

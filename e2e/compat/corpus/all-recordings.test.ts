@@ -6,5 +6,5 @@ import { recordings } from "./files.ts"
 
 const results = recordings.filter((name) => !name.includes("/lessons/"))
 
-testRecordings(sampleCases(recordings, 24))
+testRecordings(sampleCases(recordings, 16))
 testGrading(sampleCases(results, 4))

@@ -34,7 +34,7 @@ test.each(sampleCases(["slower", "faster"] as const, 1))(
     const names = [...sample(ofKind("lessons"), 6), ...sample(ofKind("drills"), 3)]
     return expectSameOutcomes(
       timings,
-      names.map((name) => [name, recordingNamed(name).text]),
+      sampleCases(names, 3).map((name) => [name, recordingNamed(name).text]),
     )
   },
 )

@@ -5,6 +5,7 @@ import { dirname, join } from "node:path"
 import { strToU8, zipSync } from "fflate"
 import { afterAll, beforeEach, expect, test, vi } from "vitest"
 import { minutes } from "../../core/base/time.ts"
+import { sampleCases } from "../../dev/testing/sample-cases.ts"
 import { courseFiles, handIn, takeLesson } from "../../worker/fixtures/class.ts"
 import { examText, scenarioOf, takeExam } from "../../worker/fixtures/exam.ts"
 import { builtinScenario } from "../grade/builtin.ts"
@@ -63,21 +64,28 @@ test("scenario grade takes its runs from hand-in files, and adds a byte order ma
   expect(readFileSync(out, "utf8")).toBe(`\uFEFF${printed[0]}\n`)
 })
 
-test.each([
+const builtinColumns = [
   ["no-endpoints", "no-endpoints"],
   ["incident-a1-7", "other incidents"],
   ["test-basics-a7", "other exams"],
-])("%s is known by name, and the sheet of the built-in course lists it as %s", async (name, column) => {
-  const scenario = builtinScenario(name)!
-  const result = takeExam(scenario, "A", (cluster) => {
-    cluster.runUntil(() => cluster.scenarioRun?.status === "playing", minutes(5))
-    cluster.sendToRunner({ type: "play/submit" })
-  })
-  const file = write(`${name}.json`, JSON.stringify(result))
-  expect(await scenarioCommand.run(["grade", name, file])).toBe(0)
-  expect(await gradeCommand.run([file, "--json"])).toBe(0)
-  expect(JSON.parse(printed.at(-1) ?? "")).toMatchObject({ students: [{ work: [{ assignment: column, points: 0 }] }] })
-})
+] as const
+
+test.each(sampleCases(builtinColumns, 1))(
+  "%s is known by name, and the sheet of the built-in course lists it as %s",
+  async (name, column) => {
+    const scenario = builtinScenario(name)!
+    const result = takeExam(scenario, "A", (cluster) => {
+      cluster.runUntil(() => cluster.scenarioRun?.status === "playing", minutes(5))
+      cluster.sendToRunner({ type: "play/submit" })
+    })
+    const file = write(`${name}.json`, JSON.stringify(result))
+    expect(await scenarioCommand.run(["grade", name, file])).toBe(0)
+    expect(await gradeCommand.run([file, "--json"])).toBe(0)
+    expect(JSON.parse(printed.at(-1) ?? "")).toMatchObject({
+      students: [{ work: [{ assignment: column, points: 0 }] }],
+    })
+  },
+)
 
 test("an unknown name lists the built-in scenarios", () => {
   expect(() => builtinScenario("no-endpoint")).toThrow(/no such file or built-in scenario.*no-endpoints/)

@@ -1,15 +1,18 @@
 // @slow
 // `npm run generate:answers` writes the transcripts and the stored runs again.
+import { readFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
+import { sampleCases } from "../../dev/testing/sample-cases.ts"
 import type { Demonstration } from "../../worker/protocol/answer.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
-import { previewOf, writePreview } from "../../world/experiments/preview.ts"
+import { previewOf, readPreview, writePreview } from "../../world/experiments/preview.ts"
 import { readExperiment, type ExperimentSetup } from "../../world/experiments/read-experiment.ts"
 import { storedRun, valuesToStore } from "../../world/experiments/store-runs.ts"
 import { repository } from "../manual/sources.ts"
+import { runsEveryCase } from "../test-tiers.ts"
 import { experimentOf } from "./files.ts"
 import { hasFigure } from "./page.ts"
 import { answerNames, commandsInTranscript, readAnswer, type Section } from "./read.ts"
@@ -62,12 +65,24 @@ test.each(answers)("each cause in $name shows its evidence, and its fix repairs 
   await expect(markdown.join("")).toMatchFileSnapshot(join(repository, path))
 })
 
-test.each(answers.filter(hasFigure))("the stored runs of $name are current @long", async (answer) => {
+const figures = answers.filter(hasFigure).map((answer) => {
   const source = experimentOf(answer)
   const { experiment } = readExperiment(source, {}) as ExperimentSetup
-  const runs = valuesToStore(experiment.settings).map((values) => storedRun(source, values))
-  expect(runs.flatMap(({ problems }) => problems)).toEqual([])
-  await expect(writePreview(previewOf(source, experiment, runs))).toMatchFileSnapshot(
-    join(repository, `public/answers/figures/${answer.name}/runs.json`),
-  )
+  const file = join(repository, `public/answers/figures/${answer.name}/runs.json`)
+  return { name: answer.name, source, experiment, file, grid: valuesToStore(experiment.settings) }
 })
+
+if (runsEveryCase)
+  test.each(figures)("the stored runs of $name are current @long", async ({ source, experiment, file, grid }) => {
+    const runs = grid.map((values) => storedRun(source, values))
+    expect(runs.flatMap(({ problems }) => problems)).toEqual([])
+    await expect(writePreview(previewOf(source, experiment, runs))).toMatchFileSnapshot(file)
+  })
+else
+  test.each(figures)("a stored run of $name is current @long", ({ source, experiment, file, grid }) => {
+    const [run] = sampleCases(grid, 1).map((values) => storedRun(source, values))
+    const stored = readPreview(readFileSync(file, "utf8"))
+    const shown = new Set(stored?.runs.flatMap(({ rows }) => rows.map(({ key }) => key)))
+    expect(stored?.madeFrom).toEqual(previewOf(source, experiment, []).madeFrom)
+    expect(stored?.runs).toContainEqual({ ...run, rows: run?.rows.filter(({ key }) => shown.has(key)) })
+  })

@@ -8,7 +8,7 @@ import { runPlan } from "./swarm.ts"
 import { deployments } from "./workloads/deployments.ts"
 import { statefulSets } from "./workloads/stateful-sets.ts"
 
-test.each(sampleCases(swarmedFaults, 5))("%s alone finds a target, and the cluster recovers", (kind) => {
+test.each(sampleCases(swarmedFaults, 3))("%s alone finds a target, and the cluster recovers", (kind) => {
   const plan = planOf({
     topology: defaultTopology,
     faults: [kind],
