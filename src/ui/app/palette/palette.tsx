@@ -121,7 +121,8 @@ export function Palette() {
             }}
             data-testid="palette-query"
           />
-          <div className="min-h-0 overflow-y-auto p-1.5">
+          {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable */}
+          <div tabIndex={0} className="min-h-0 overflow-y-auto p-1.5">
             <div
               id="palette-list"
               // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a select cannot show shortcuts and hints
