@@ -3,8 +3,8 @@
 import { expect, type Locator, type Page } from "@playwright/test"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { seconds } from "../../src/core/base/time.ts"
+import { runsEveryCase } from "../../src/tooling/test-tiers.ts"
 import type { Action, WorkerResponse, Frame, WorkerRequest } from "../../src/worker/protocol/protocol.ts"
-import { isLongRun } from "./sample.ts"
 import { timeout } from "./timeout.ts"
 
 /** What {@link installHook} adds to the page. */
@@ -36,10 +36,10 @@ function installHook(start: typeof pausedAfterFirstMinute): void {
 
 /**
  * For lessons and embeds, which control the clock themselves. The page follows each action in slow motion, which takes
- * about ten seconds. This turns that off in the page and its frames, except in a long run.
+ * about ten seconds. This turns that off in the page and its frames, unless every case was asked for.
  */
 export async function skipSlowMotion(page: Page): Promise<void> {
-  if (isLongRun) return
+  if (runsEveryCase) return
   await page.context().addInitScript(() => {
     globalThis.Worker = class extends Worker {
       override postMessage(message: WorkerRequest, transfer?: unknown): void {

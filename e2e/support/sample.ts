@@ -3,18 +3,15 @@ import { currentTier, runsEveryCase, seed } from "../../src/tooling/test-tiers.t
 
 export const isLongRun: boolean = currentTier === "long"
 
-const oneOf = <Case>(cases: readonly Case[], offset: number): readonly Case[] =>
-  cases.filter((_, index) => index === (seed + offset) % cases.length)
-
 /**
- * All cases in a long run, and otherwise one. Consecutive seeds take consecutive cases.
+ * One of the cases, unless every case was asked for. Consecutive seeds take consecutive cases.
  * Callers with the same cases pass different offsets, so that one run covers several.
  */
 export function sample<Case>(cases: readonly Case[], offset = 0): readonly Case[] {
-  return isLongRun ? cases : oneOf(cases, offset)
+  return runsEveryCase ? cases : cases.filter((_, index) => index === (seed + offset) % cases.length)
 }
 
-/** Whether a {@link sample} of `count` cases includes the case with this index. For tests that share no body. */
+/** For `count` different tests, of which the slow tier runs one and the long tier all: whether this one runs. */
 export const isSampled = (index: number, count: number): boolean => isLongRun || index === seed % count
 
 export const viewports = {
@@ -37,5 +34,5 @@ export function sampleDisplays(offset: number, sizes: readonly Size[] = ["deskto
       colorScheme,
     })),
   )
-  return runsEveryCase ? displays : oneOf(displays, offset)
+  return sample(displays, offset)
 }
