@@ -58,7 +58,7 @@ export type CallResult = { readonly address: string } & (
       readonly type: "done"
       readonly response?: WebResponse | ProtocolReply | DnsReply | { readonly type: "said"; readonly text: string }
     }
-  | { readonly type: "failed"; readonly why: CallFailure }
+  | { readonly type: "failed"; readonly why: CallFailure; readonly synLost?: true }
 )
 
 /** The C library's number and message for a failed connection. */

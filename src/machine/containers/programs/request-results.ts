@@ -29,6 +29,8 @@ export interface RequestProgress {
    * codes.
    */
   readonly missed: readonly Pick<DnsResponse, "name" | "code">[]
+  /** Set once the SYN was retransmitted. A request travels with its SYN, so this is the only sign of a failed handshake. */
+  readonly synLost?: true
 }
 
 /** How a request of a command ended. */
@@ -59,7 +61,7 @@ export function formatOutcome(request: RequestProgress, end: RequestOutcome, wai
   return spec.path === "" ? portCheck(request, spec, end) : curl(spec, end, waitedMicros)
 }
 
-function resultOf({ address, spec, missed }: RequestProgress, end: RequestOutcome): CallResult {
+function resultOf({ address, spec, missed, synLost }: RequestProgress, end: RequestOutcome): CallResult {
   if (end.type === "resolved") return { type: "done", address, response: { ...end, type: "dns" } }
   const last = missed.at(-1)
   if (spec.type === "resolve" && end.type === "unresolved" && end.server !== undefined && last) {
@@ -68,8 +70,8 @@ function resultOf({ address, spec, missed }: RequestProgress, end: RequestOutcom
   }
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
     return { type: "failed", address, why: "unresolved" }
-  if (end.type === "late" || end.type === "failed")
-    return { type: "failed", address, why: end.type === "late" ? "timeout" : end.why }
+  if (end.type === "late") return { type: "failed", address, why: "timeout", ...(synLost && { synLost }) }
+  if (end.type === "failed") return { type: "failed", address, why: end.why }
   const response = end.type === "got" ? end.result : undefined
   return {
     type: "done",

@@ -200,8 +200,9 @@ export function onRequestEvent(
   if (body.type === "exchange/again") {
     // Skip the retry if the dropped connection attempt predates this request. It then belongs to an earlier command of
     // the same script, which has given up.
-    if (!body.dropped || body.dropped.at >= request.startedAt) retryOpen(context, body)
-    return request
+    if (body.dropped && body.dropped.at < request.startedAt) return request
+    retryOpen(context, body)
+    return deepFreeze({ ...request, synLost: true })
   }
   if (body.type === "request/late")
     return ended(context, request, { type: "late", resolving: request.candidates.length > 0 })

@@ -39,12 +39,10 @@ type Pending =
       /** The server being tried, followed by the fallbacks. */
       readonly peers: readonly Peer[]
     }
-  | { readonly type: "timed out"; readonly visit: Visit; readonly upstream: string }
 
 type Nginx = Server<Memory, Pending>
 
 const workerUid = 101
-const connectCheckMicros = 500_000
 
 const logged = (level: string, ...lines: readonly string[]): string =>
   lines.map((line) => `${stamps.error} [${level}] 1#1: ${line}\n`).join("")
@@ -90,11 +88,6 @@ export const nginx: Handler<Memory, Pending> = {
   },
   called(server, pending, result) {
     if (pending.type === "proxy") return proxied(server, pending, result)
-    if (pending.type === "timed out") {
-      const phase = result.type === "done" ? "reading response header from" : "connecting to"
-      const message = `upstream timed out (110: Connection timed out) while ${phase} upstream`
-      return logError(server, pending.visit, message, pending.upstream)
-    }
     const { loading, peer } = pending
     if (result.type === "failed") return emergency(server, `host not found in upstream "${peer.text}" in ${peer.place}`)
     resolve(server, { ...loading, addresses: { ...loading.addresses, [peer.host]: result.address } })
@@ -245,15 +238,12 @@ function proxied(server: Nginx, pending: Extract<Pending, { type: "proxy" }>, re
   const { errno, text } = errnoOf(why)
   const { host = "", port = 0 } = peers[0] ?? {}
   const upstream = `, upstream: "http://${result.address}:${port}${routed.target}"`
+  const failure = why === "timeout" ? "upstream timed out" : "connect() failed"
+  // A slow server and a machine that is off look the same to a simulated client, so the log then names no phase.
+  const isPhaseKnown = result.type !== "failed" || why !== "timeout" || result.synLost
+  const phase = isPhaseKnown ? " while connecting to upstream" : ""
   if (why === "unresolved") logError(server, visit, `${host} could not be resolved (3: Host not found)`)
-  else if (why === "timeout") {
-    // A call does not report its handshake. If a second connection is accepted, the server was only slow.
-    const check = { host: result.address, port, limitMicros: connectCheckMicros }
-    server.call(
-      { type: "call", ...check, request: { type: "container/connect" } },
-      { type: "timed out", visit, upstream },
-    )
-  } else logError(server, visit, `connect() failed (${errno}: ${text}) while connecting to upstream`, upstream)
+  else logError(server, visit, `${failure} (${errno}: ${text})${phase}`, upstream)
   if (peers.length > 1) return forward(server, request, routed, peers.slice(1))
   const failed = { scope, response: errorPage(why === "timeout" ? 504 : 502, visit) }
   const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
