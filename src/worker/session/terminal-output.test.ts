@@ -30,6 +30,16 @@ describe("terminal output", () => {
     ])
   })
 
+  it("belongs to no terminal once a resumed command has ended", () => {
+    const outbox = new Outbox()
+    outbox.expect("1", 1 as ActorId, micros(0))
+    outbox.abandon()
+    expect(outbox.terminalOf("1")).toBe(1)
+    outbox.expect("1", 1 as ActorId, micros(5))
+    outbox.add([end("1")])
+    expect(outbox.terminalOf("1")).toBeUndefined()
+  })
+
   it("drops its oldest text with a notice if it is not drained, but keeps exit codes", () => {
     const outbox = new Outbox()
     outbox.expect("0", 1 as ActorId, micros(0))

@@ -42,7 +42,7 @@ export class Outbox {
   /** Commands that have ended, but whose background jobs may still print. */
   readonly #withJobs = new Set<string>()
 
-  #abandoned: ReadonlyMap<string, Entered> = new Map()
+  #abandoned = new Map<string, Entered>()
 
   /** The commands that have not ended, by ID. */
   get running(): ReadonlyMap<string, Entered> {
@@ -56,6 +56,7 @@ export class Outbox {
   /** Registers a command whose output the page waits for. */
   expect(run: string, terminal: ActorId, after: Micros): void {
     this.#open.set(run, { terminal, after })
+    this.#abandoned.delete(run)
   }
 
   /** Drops a command's further output, without ending it. */

@@ -1,7 +1,19 @@
 import { beforeEach, expect, test, vi } from "vitest"
 import type { WorkerResponse, EngineHandle, WorkerRequest } from "../../../worker/protocol/protocol.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
-import { act, check, connect, follow, peek, run, save, watch, sendOpening } from "./connection.ts"
+import {
+  act,
+  check,
+  connect,
+  follow,
+  peek,
+  run,
+  save,
+  watch,
+  sendOpening,
+  startLine,
+  typeIntoCommand,
+} from "./connection.ts"
 import { world } from "./world.ts"
 
 const requests: WorkerRequest[] = []
@@ -62,6 +74,17 @@ test("routes each command's output to its caller while several run", async () =>
     exit: 1,
   })
   expect(await second).toMatchObject({ stdout: "pod deleted\n", exit: 0 })
+})
+
+test("returns input that came too late to the caller of its command", () => {
+  const outputs: unknown[] = []
+  const name = startLine("sleep 1", {}, (output) => outputs.push(output))
+  typeIntoCommand(name, "pwd\n")
+  const ended = { type: "terminal/end", run: name, exit: 0 } as const
+  const late = { type: "terminal/late", run: name, text: "pwd\n" } as const
+  respond({ type: "output", outputs: [ended] })
+  respond({ type: "output", outputs: [late] })
+  expect(outputs).toEqual([ended, late])
 })
 
 test("matches check and peek responses to their callers by ID", async () => {

@@ -159,6 +159,32 @@ test("lines that reach the engine after their command has ended run in order, be
   expect(await terminal.screen()).toMatch(/\$ ls\n.*\$ pwd\n.*\$ echo ha$/)
 })
 
+test("a here-document that reaches the engine after a command has ended stays one command", () => {
+  const terminal = new TestTerminal()
+  const lines = ["cat <<EOF", "rm notes", "EOF"]
+  terminal.session.press(`sleep 1\r${lines.join("\r")}\r`)
+  terminal.end()
+  for (const line of lines) terminal.emit({ type: "terminal/late", run: "", text: `${line}\n` })
+  expect(terminal.calls.filter((each) => each.startsWith("run"))).toEqual(
+    ["sleep 1", lines.join("\n")].map((line) => `run ${line} in shell-1`),
+  )
+})
+
+test.each([
+  ["Ctrl-C", "\x03pwd\r"],
+  ["a rewind", ""],
+])("a line for a command that %s has ended does not run", (_, keys) => {
+  const terminal = new TestTerminal()
+  terminal.session.press("sleep 1\rrm notes\r")
+  const emitForSleep = terminal.emit
+  terminal.session.press(keys.slice(0, 1))
+  terminal.end(130)
+  terminal.session.press(keys.slice(1))
+  emitForSleep({ type: "terminal/late", run: "", text: "rm notes\n" })
+  terminal.end()
+  expect(terminal.calls).not.toContain("run rm notes in shell-1")
+})
+
 test("Ctrl-L keeps the prompt of a running program", async () => {
   const terminal = new TestTerminal()
   terminal.session.press("ssh node-1\r")

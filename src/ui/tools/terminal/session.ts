@@ -92,8 +92,8 @@ export class Session {
   #waiting: string[] = []
   /** An Enter that came before the cluster accepted commands, and the keys after it. */
   #heldKeys: Key[] = []
-  /** Whether the user interrupted the running command. */
-  #stopping = false
+  /** The ID of the last command that the user interrupted. */
+  #cancelledRun: string | undefined
   /**
    * The ID of a command that the page stopped tracking because the user moved to another time (a seek). It may still be
    * running at the new time, and occupy the shell.
@@ -513,7 +513,6 @@ export class Session {
     if (this.#abandonedRun !== undefined) this.#hangUp(this.#abandonedRun)
     this.#abandonedRun = undefined
     if (!this.#wasInPast) this.#leftRunning = undefined
-    this.#stopping = false
     this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(parseUrl(origin)?.host ?? "")
     const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
@@ -526,7 +525,7 @@ export class Session {
       this.#waiting = []
       return this.#finish(undefined)
     }
-    if (output.type === "terminal/late") return this.#enterLate(output.text)
+    if (output.type === "terminal/late") return this.#enterLate(run, output.text)
     const { id, isInCopy } = this.#latestLine
     const { copiedAt } = output
     const isAbandoned = output.type === "terminal/end" && output.exit === interruptedExit
@@ -552,12 +551,12 @@ export class Session {
         return
       case "terminal/end": {
         const wasEditing = this.#mode.type === "editing"
-        if (output.exit === interruptedExit && !this.#stopping) {
+        if (output.exit === interruptedExit && run !== this.#cancelledRun) {
           this.#abandonedRun = run
           if (!this.#wasInPast && !wasEditing) this.#leftRunning = { run, line, branch: this.#lastPosition.branch }
         }
         if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
-        if (output.unread !== undefined && !this.#stopping) this.#queueUnread(output.unread)
+        if (output.unread !== undefined && run !== this.#cancelledRun) this.#queueUnread(output.unread)
         this.#finish(output.lost ? homeOf(this.host) : output.directory)
         // A rewind, or the loss of its machine, has ended the command under its editor.
         if (wasEditing) this.#env.showUnsavedEdit?.()
@@ -578,10 +577,12 @@ export class Session {
   }
 
   /** Runs a line that was entered just as a command ended, before the line that the user has not finished. */
-  #enterLate(text: string): void {
-    if (this.#stopping) return
-    const unfinished = this.#waiting.pop() ?? ""
-    this.#waiting.push(...(text + unfinished + this.#line.text).split("\n"))
+  #enterLate(run: string, text: string): void {
+    if (run === this.#cancelledRun || run === this.#abandonedRun) return
+    // The complete lines of an open here-document or continuation are older than the text.
+    const typed = this.#waiting.join("\n") + this.#line.text
+    const unfinishedAt = typed.lastIndexOf("\n") + 1
+    this.#waiting = (typed.slice(0, unfinishedAt) + text + typed.slice(unfinishedAt)).split("\n")
     this.#line = newLine(this.#history.lines)
     this.#draw()
     this.#next()
@@ -646,7 +647,7 @@ export class Session {
     if (mode.type === "ready") return
     this.status.setState({ mode: { type: "running", run: mode.run, line: mode.line } })
     if (mode.type === "editing") mode.close()
-    this.#stopping = true
+    this.#cancelledRun = mode.run
     this.#env.interrupt(mode.run)
   }
 
