@@ -30,6 +30,9 @@ test("an instructor's link gives extra time, which lasts and reaches the sheet",
   await page.goto("/?scenario=/short.yaml&extra-time=50%25")
   await expect(page.getByTestId("course-error")).toContainText("“50%” is not a valid factor")
 
+  await page.goto("/?scenario=no-endpoints")
+  await expect(page.getByTestId("front")).toContainText("Time limit: 22 minutes")
+
   await page.goto("/?scenario=/short.yaml")
   await expect(page.getByText("The time limit is 30 minutes")).toBeVisible()
   await page.getByRole("button", { name: "Start exam" }).click()

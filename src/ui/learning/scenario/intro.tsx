@@ -2,8 +2,10 @@ import { FastForward, PenLine, Play } from "lucide-react"
 import { useState } from "react"
 import { parseDuration } from "../../../core/base/duration.ts"
 import { goalTitle } from "../../../core/base/goal-title.ts"
+import { extendedLimit } from "../../../core/base/time-limit.ts"
 import { spanText } from "../../platform/time.ts"
 import { useText } from "../../widgets/text.ts"
+import { useExtraTime } from "../course/extra-time.ts"
 import { isGraded } from "./assigned-drill.ts"
 import { descriptionIn, useScenarioStore, setHidesFaults } from "./scenario-store.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
@@ -17,6 +19,7 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
   const t = useText()
   const [seed, setSeed] = useState(scenario.seed)
   const isAssigned = isGraded(scenario.name)
+  const factor = useExtraTime()
   const goals = (scenario.script.goals ?? []).map(({ name, title, mode = "Eventually", within = "" }) => ({
     title: goalTitle(name, title),
     deadline: mode === "Eventually" ? parseDuration(within) : undefined,
@@ -43,7 +46,8 @@ export function ScenarioIntro({ written: { scenario, text } }: { readonly writte
             {goals.map(({ title, deadline }, i) => (
               <li key={i}>
                 <bdi>{title}</bdi>
-                {deadline !== undefined && ` · ${t("scenario>goals>limit", { time: spanText(t, deadline) })}`}
+                {deadline !== undefined &&
+                  ` · ${t("scenario>goals>limit", { time: spanText(t, extendedLimit(deadline, factor)) })}`}
               </li>
             ))}
           </ul>
