@@ -57,6 +57,18 @@ async function handInAndGrade(page: Page, url: string): Promise<void> {
   await page.getByTestId("grading").locator("input[type=file]").setInputFiles(file)
 }
 
+test("the palette offers faults in the sandbox, but not on a course's site @long", async ({ page }) => {
+  const searchIn = async (url: string) => {
+    await page.goto(`${url}?sandbox`)
+    await page.getByTestId("card-node-1").waitFor()
+    await page.keyboard.press("Control+k")
+    await page.getByTestId("palette-query").fill("inject faults")
+    return page.getByRole("option", { name: "Inject faults" })
+  }
+  await expect(await searchIn("/")).toBeVisible()
+  await expect(await searchIn(await openCourse(page, "e2e/inputs/graded-drill"))).toBeHidden()
+})
+
 test("an assigned drill has no preview, and a run after its debrief is practice", async ({ page }) => {
   const url = await openCourse(page, "e2e/inputs/graded-drill")
   const [note, item] = [page.getByTestId("attempt-note"), page.getByTestId("assignment-no-endpoints")]

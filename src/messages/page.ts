@@ -25,6 +25,7 @@ export const palette = {
   title: "Command palette",
   hint: "Type an action or a name, such as crash node-2",
   show: "Show: {{what}}",
+  results: "Results",
   nothing: "No matching commands.",
   shelf: "Course home: lessons, practice and progress",
   lessons: "Lessons: all topics and paths",

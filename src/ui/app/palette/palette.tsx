@@ -122,7 +122,7 @@ export function Palette() {
             data-testid="palette-query"
           />
           {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable */}
-          <div tabIndex={0} className="min-h-0 overflow-y-auto p-1.5">
+          <section tabIndex={0} aria-label={t("palette>results")} className="min-h-0 overflow-y-auto p-1.5">
             <div
               id="palette-list"
               // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a select cannot show shortcuts and hints
@@ -142,7 +142,7 @@ export function Palette() {
               ))}
             </div>
             {searchesSite && <SearchResults query={query} keepsPage onOpen={closeDialog} />}
-          </div>
+          </section>
           {found.length === 0 && !searchesSite && (
             <p className="px-4 pb-3 text-muted">
               {t("palette>nothing")} {t("palette>hint")}
