@@ -9,7 +9,7 @@ import { EngineDriver } from "./support/engine-driver.ts"
 import { startFirefox } from "./support/firefox.ts"
 import { dismiss, focusAndPress } from "./support/keyboard.ts"
 import { deployNginx, expectSameHistory } from "./support/smoke.ts"
-import { sample } from "./support/sample.ts"
+import { isSampled } from "./support/sample.ts"
 import { Journeys } from "./support/journeys.ts"
 import { olderSafariFiles } from "./support/older-safari.ts"
 import { Terminal } from "./support/terminal.ts"
@@ -53,7 +53,7 @@ async function take(names: readonly Journey[], driver: Driver, changedFiles?: ty
   }
 }
 
-for (const { name, needs, start } of sample(otherBrowsers))
+for (const { name, needs, start } of otherBrowsers.filter((_, index) => isSampled(index, otherBrowsers.length)))
   test(`${name} runs a Deployment, with the same history as Node (${needs})`, async ({ baseURL }) => {
     test.slow()
     const link = await deployNginx(await start(), String(baseURL).replace("localhost", "127.0.0.1"))

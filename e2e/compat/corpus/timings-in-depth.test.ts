@@ -31,10 +31,10 @@ test("they are kept once this engine has saved the results", async () => {
 test.each(sampleCases(["slower", "faster"] as const, 1))(
   "a sample keeps its outcomes and points on the %s engine",
   (timings) => {
-    const names = [...sample(ofKind("lessons"), 6), ...sample(ofKind("drills"), 3)]
+    const names = [...sampleCases(sample(ofKind("lessons"), 6), 2), ...sampleCases(sample(ofKind("drills"), 3), 1)]
     return expectSameOutcomes(
       timings,
-      sampleCases(names, 3).map((name) => [name, recordingNamed(name).text]),
+      names.map((name) => [name, recordingNamed(name).text]),
     )
   },
 )
