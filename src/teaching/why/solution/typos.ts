@@ -24,7 +24,7 @@ export const isTypo = (typed: string, meant: string): boolean =>
 /** A path, a label key or an image. Other names, and those of manifests, are often the learner's choice. */
 const isFixedName = (word: string): boolean => /\w[./]\w/.test(word) && !/\.ya?ml$|^\/spec\//.test(word)
 
-/** kubectl takes `pods/web` for `pod/web`, a directory may end in a slash, and an Ingress rule's host in `/*`. */
+/** kubectl takes `pods/web` for `pod/web`, a directory may end in a slash, and an Ingress host may end in `/*`. */
 const canonical = (word: string): string => word.replace(/^([a-z]+?)(e?s|e)?\//, "$1/").replace(/\/\*?$/, "")
 
 /** A name that the learner has `written`, and the one in the `lesson` that it misspells. */
