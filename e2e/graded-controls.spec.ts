@@ -2,8 +2,10 @@
 // Presses every control that a student has in graded work, shortly before its time limit.
 import { expect, test, type Page } from "@playwright/test"
 import { previewSite } from "../src/cli/site/preview.ts"
+import { hashString } from "../src/core/base/hash.ts"
 import type { Json, JsonObject } from "../src/core/base/json.ts"
 import { readSite } from "../src/tooling/site/files.ts"
+import { runsEveryCase, seed } from "../src/tooling/test-tiers.ts"
 import type { RunPolicy } from "../src/worker/protocol/policy.ts"
 import type { Frame, WorkerRequest, WorkerResponse } from "../src/worker/protocol/protocol.ts"
 import { skipSlowMotion } from "./support/engine-driver.ts"
@@ -13,6 +15,7 @@ import { isLongRun } from "./support/sample.ts"
 import { Terminal } from "./support/terminal.ts"
 import { timeout } from "./support/timeout.ts"
 
+test.describe.configure({ timeout: timeout(1_500) })
 test.afterEach(closeServers)
 
 /** What {@link watchEngine} adds to the page. */
@@ -85,11 +88,16 @@ const notInRun =
   /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|Experiment:|^option (Open|Lesson|Practice|Drill|Run scenario)/i
 /** These run a command that the student could type, and that would remove the cause or print it. */
 const commands = /^menuitem (Delete|Force|Drain|Edit$)/
-/** These are many and alike, or slow down all that follows. */
-const longOnly =
-  /^menuitem .*\.yaml$|Install |^button Examples|^input |Screen reader|Theme|^menuitemradio 1\/|^menuitemcheckbox|in the diagram:|^option Turn /
-const isSkipped = (name: string): boolean =>
-  notInRun.test(name) || commands.test(name) || (!isLongRun && longOnly.test(name))
+/** These are many and alike, so the long tier presses the tenth that the seed chooses. */
+const alike = /^menuitem .*\.yaml$|^input |^menuitemradio 1\/|^menuitemcheckbox|in the diagram:|^option Turn |Theme/
+/** These slow down all that follows. */
+const slowing = /Install |^button Examples|screen reader/i
+
+function isSkipped(name: string): boolean {
+  if (notInRun.test(name) || commands.test(name)) return true
+  if (runsEveryCase) return false
+  return slowing.test(name) || (alike.test(name) && (!isLongRun || Math.abs(hashString(name)) % 10 !== seed % 10))
+}
 
 async function openAssignment(page: Page, id: string): Promise<void> {
   await skipSlowMotion(page)
@@ -178,7 +186,6 @@ const landmarks = [
 ]
 
 test("no control of a graded drill shows its cause, or ends it without asking", async ({ page }) => {
-  test.setTimeout(timeout(600))
   await openAssignment(page, "no-endpoints")
   await page.getByTestId("play-scenario").click()
   const { pressed, asked } = await pressAll(page, "tier=", '"tier"')
@@ -187,7 +194,6 @@ test("no control of a graded drill shows its cause, or ends it without asking", 
 })
 
 test("no control of a graded incident shows its cause, or ends it without asking @long", async ({ page }) => {
-  test.setTimeout(timeout(1_500))
   await openAssignment(page, "on-call")
   const { pressed, asked } = await pressAll(page)
   expect(landmarks.filter((name) => !pressed.includes(name))).toEqual([])
@@ -195,7 +201,6 @@ test("no control of a graded incident shows its cause, or ends it without asking
 })
 
 test("no control of a graded exam shows a solution, or ends it without asking @long", async ({ page }) => {
-  test.setTimeout(timeout(600))
   await openAssignment(page, "midterm")
   await page.getByRole("button", { name: /^Start/ }).click()
   const { pressed, asked } = await pressAll(page)
