@@ -86,6 +86,7 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await expect(page.getByTestId("experiment")).toContainText("The shop is closed")
   await page.getByRole("slider", { name: "Copies" }).press("ArrowRight")
   await expect(page.getByTestId("experiment")).toContainText(/The shop stays open.*with Copies set to 2/)
+  await page.keyboard.press("Shift+F6")
   await pressButton(page, "Continue")
   await expect(text).toContainText("Two copies keep the shop open")
   await pressButton(page, "Continue")

@@ -1,7 +1,7 @@
 // @slow
 import { expect, test } from "vitest"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"
-import type { TerminalOutput } from "../../src/machine/shell/terminal.ts"
+import type { TerminalOutput } from "../../src/worker/protocol/protocol.ts"
 import { evaluate, expectValues, openUnchanged } from "./headless.ts"
 import { browserStorage, fixture } from "./release-5dc9d231.ts"
 

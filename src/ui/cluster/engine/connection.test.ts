@@ -78,7 +78,7 @@ test("routes each command's output to its caller while several run", async () =>
 
 test("returns input that came too late to the caller of its command", () => {
   const outputs: unknown[] = []
-  const name = startLine("sleep 1", {}, (output) => outputs.push(output))
+  const name = startLine("sleep 1", { follow: false }, (output) => outputs.push(output))
   typeIntoCommand(name, "pwd\n")
   const ended = { type: "terminal/end", run: name, exit: 0 } as const
   const late = { type: "terminal/late", run: name, text: "pwd\n" } as const
