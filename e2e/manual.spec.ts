@@ -64,7 +64,7 @@ test("a live example runs after the earlier ones, and stores nothing @long", asy
   const before = await stored()
   await page.getByRole("button", { name: "Run" }).nth(1).click()
   const terminal = page.frameLocator("orrery-cluster iframe").getByTestId("terminal")
-  await expect(terminal).toContainText("RollingUpdate", { timeout: timeout(90) })
+  await expect(terminal).toContainText("Server: nginx/1.27", { timeout: timeout(90) })
   await expect(page.frameLocator("orrery-cluster iframe").getByText("3/3").first()).toBeVisible()
   expect(await stored()).toEqual(before)
   await page.getByRole("button", { name: "Close" }).click()

@@ -86,8 +86,7 @@ test("the installed package knows which values passed a built-in experiment @lon
   cpSync("e2e/inputs/experiment-grade", join(project, "experiment"), { recursive: true })
   // Without the archive, this neighbour of a passing value would count.
   const file = join(project, "experiment/student.hand-in.json")
-  const text = readFileSync(file, "utf8").replaceAll("sleep=10", "sleep=12")
-  writeFileSync(file, text.replaceAll("c5d2ca8c6c5bbbfa", "another"))
+  writeFileSync(file, readFileSync(file, "utf8").replaceAll("sleep=10", "sleep=12"))
   const sheet = orrery(project, "grade", file, "--course", "experiment/course", "--json", "--no-cache")
   expect(JSON.parse(sheet).students).toMatchObject([{ work: [{ points: 0, recordedPoints: 1 }] }])
 })

@@ -54,7 +54,7 @@ async function recordCaptions(page: Page): Promise<() => Promise<readonly string
   const recorded = await page.evaluateHandle(() => {
     const all: string[] = []
     const record = (): void => {
-      const text = document.querySelector("[data-testid=caption]")?.textContent?.replace(/^\+[\d:]+/, "")
+      const text = document.querySelector("[data-testid=caption]")?.textContent?.replace(/^[\d:]+/, "")
       if (text !== undefined && text !== all.at(-1)) all.push(text)
     }
     new MutationObserver(record).observe(document.body, { subtree: true, childList: true, characterData: true })

@@ -3,6 +3,7 @@ import { openEngine } from "../../src/worker/session/handle.ts"
 import { startWorker } from "../../src/worker/session/start-worker.ts"
 import { en } from "../../src/messages/en.ts"
 import { initialMessages } from "../../src/messages/initial.ts"
+import { sharing } from "../../src/messages/sharing.ts"
 import { speech } from "../../src/messages/speech.ts"
 import { world } from "../../src/ui/cluster/engine/world.ts"
 import { startPage } from "../../src/ui/app/entry/start.tsx"
@@ -20,7 +21,7 @@ function bracket(texts: Catalogue): void {
   }
 }
 
-for (const texts of [en, initialMessages, speech]) bracket(texts as unknown as Catalogue)
+for (const texts of [en, initialMessages, sharing, speech]) bracket(texts as unknown as Catalogue)
 startPage(openEngine(startWorker))
 
 /** Every object watched so far: the inspector may still show one after the selection has changed. */
