@@ -13,7 +13,7 @@ import { Blocks, Words } from "./words.tsx"
 import { Button } from "../../widgets/button.tsx"
 import { TaskActions } from "./task-actions.tsx"
 import { TaskStatusSlot } from "../../widgets/slot.tsx"
-import { GoalFeedback } from "../../tools/why/goal-feedback.tsx"
+import { FeedbackText, GoalFeedback } from "../../tools/why/goal-feedback.tsx"
 import { startAttack, undoAttack } from "./runner/step-actions.ts"
 import { useAttackFigure } from "./use-attack-figure.ts"
 import { revealTab } from "../../view-state/settings.ts"
@@ -62,7 +62,8 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
               <Words words={words} values={values} />
               {state === "failed" && (
                 <span className="block text-small text-muted">
-                  <GoalFeedback goal={id} why={why} />
+                  {/* A diagnosis would name the attack's own damage, so the author's advice replaces it. */}
+                  {why ? <FeedbackText why={why} report={undefined} /> : <GoalFeedback goal={id} why="" />}
                 </span>
               )}
             </span>
