@@ -30,18 +30,22 @@ export function Evidence({ asked }: { readonly asked: Case }): ReactNode {
       {chart && <DrawingFigure name={t("lesson>case>evidence")} {...chart} />}
       {transcript.length > 0 && (
         <section
-          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable
-          tabIndex={0}
           aria-label={t("lesson>case>commands")}
           translate="no"
           dir="ltr"
-          className="space-y-3 overflow-x-auto rounded-card border border-line bg-surface p-3 leading-snug [&_pre]:text-[13px] compact:[&_pre]:text-[12px]"
+          className="space-y-3 rounded-card border border-line bg-surface p-3 leading-snug [&_pre]:text-[13px] compact:[&_pre]:text-[12px]"
         >
           {transcript.map(({ line, output }, i) => (
             <div key={i}>
               <pre className="font-semibold whitespace-pre-wrap wrap-anywhere text-accent">$ {line}</pre>
-              {/* A table keeps its columns, and a long message wraps. */}
-              <pre className="w-max max-w-[max(100%,96ch)] whitespace-pre-wrap wrap-anywhere">{output}</pre>
+              {/* Lines wrap, because the answer is often in the last column, which scrolling would hide. */}
+              <pre className="whitespace-pre-wrap wrap-anywhere">
+                {output.split(/(?<=\n)/).map((text, row) => (
+                  <span key={row} className="block pl-[2ch] -indent-[2ch]">
+                    {text}
+                  </span>
+                ))}
+              </pre>
             </div>
           ))}
         </section>
