@@ -74,7 +74,7 @@ test("an author turns an outage into a figure and pastes it into a post, with on
   await field(page, "First value").fill("3")
   for (const [name, count] of Object.entries({ "Add row": 5, "Add goal": 2, "Add result": 3 }))
     for (let i = 0; i < count; i++) await button(page, name).click()
-  await expect(page.getByTestId("experiment")).toContainText(/recover probed: .*\d/, { timeout: timeout(30) })
+  await expect(page.getByTestId("experiment")).toContainText(/old probed Pods: .*\d/, { timeout: timeout(30) })
   await expect(page.getByTestId("experiment-problems")).toHaveCount(0)
   const finding = await page.getByTestId("finding").innerText()
   await expectAccessible(page)
