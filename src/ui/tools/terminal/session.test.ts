@@ -185,6 +185,18 @@ test.each([
   expect(terminal.calls).not.toContain("run rm notes in shell-1")
 })
 
+test("Ctrl-C in one late line cancels those after it", () => {
+  const terminal = new TestTerminal()
+  terminal.session.press("sleep 1\rsleep 2\rrm notes\r")
+  const emitForSleep = terminal.emit
+  terminal.end()
+  emitForSleep({ type: "terminal/late", run: "", text: "sleep 2\n" })
+  terminal.session.press("\x03")
+  emitForSleep({ type: "terminal/late", run: "", text: "rm notes\n" })
+  terminal.end(130)
+  expect(terminal.calls.filter((each) => each.startsWith("run")).at(-1)).toBe("run sleep 2 in shell-1")
+})
+
 test("Ctrl-L keeps the prompt of a running program", async () => {
   const terminal = new TestTerminal()
   terminal.session.press("ssh node-1\r")

@@ -92,8 +92,8 @@ export class Session {
   #waiting: string[] = []
   /** An Enter that came before the cluster accepted commands, and the keys after it. */
   #heldKeys: Key[] = []
-  /** The ID of the last command that the user interrupted. */
-  #cancelledRun: string | undefined
+  /** The IDs of the commands that have started since the user last pressed Ctrl-C. */
+  readonly #uninterrupted = new Set<string>()
   /**
    * The ID of a command that the page stopped tracking because the user moved to another time (a seek). It may still be
    * running at the new time, and occupy the shell.
@@ -366,6 +366,7 @@ export class Session {
     if (left?.branch !== branch || this.#mode.type !== "ready") return
     const { run, line } = left
     this.#abandonedRun = undefined
+    this.#uninterrupted.add(run)
     this.#latestLine.isInCopy = false
     this.status.setState({ mode: { type: "running", run, line } })
     this.#env.resume(run, line, this.#shell, (output) => this.#onOutput(run, line, output))
@@ -516,6 +517,7 @@ export class Session {
     this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(parseUrl(origin)?.host ?? "")
     const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
+    this.#uninterrupted.add(run)
     this.status.setState({ mode: { type: "running", run, line } })
   }
 
@@ -551,12 +553,12 @@ export class Session {
         return
       case "terminal/end": {
         const wasEditing = this.#mode.type === "editing"
-        if (output.exit === interruptedExit && run !== this.#cancelledRun) {
+        if (output.exit === interruptedExit && this.#uninterrupted.has(run)) {
           this.#abandonedRun = run
           if (!this.#wasInPast && !wasEditing) this.#leftRunning = { run, line, branch: this.#lastPosition.branch }
         }
         if (output.lost) this.#append(`${this.#env.messages.lost()}\n`)
-        if (output.unread !== undefined && run !== this.#cancelledRun) this.#queueUnread(output.unread)
+        if (output.unread !== undefined && this.#uninterrupted.has(run)) this.#queueUnread(output.unread)
         this.#finish(output.lost ? homeOf(this.host) : output.directory)
         // A rewind, or the loss of its machine, has ended the command under its editor.
         if (wasEditing) this.#env.showUnsavedEdit?.()
@@ -578,7 +580,7 @@ export class Session {
 
   /** Runs a line that was entered just as a command ended, before the line that the user has not finished. */
   #enterLate(run: string, text: string): void {
-    if (run === this.#cancelledRun || run === this.#abandonedRun) return
+    if (!this.#uninterrupted.has(run) || run === this.#abandonedRun) return
     // The complete lines of an open here-document or continuation are older than the text.
     const typed = this.#waiting.join("\n") + this.#line.text
     const unfinishedAt = typed.lastIndexOf("\n") + 1
@@ -643,11 +645,11 @@ export class Session {
   #interrupted(before: LineState): void {
     const mode = this.#mode
     this.#waiting = []
+    this.#uninterrupted.clear()
     this.#commitLine(before, "^C")
     if (mode.type === "ready") return
     this.status.setState({ mode: { type: "running", run: mode.run, line: mode.line } })
     if (mode.type === "editing") mode.close()
-    this.#cancelledRun = mode.run
     this.#env.interrupt(mode.run)
   }
 
