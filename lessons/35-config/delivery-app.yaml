@@ -16,4 +16,4 @@ spec:
       containers:
       - name: web
         image: orrery.dev/server:1
-        {{ use == 'variable' ? 'env: [{name: banner, valueFrom: {configMapKeyRef: {name: shop, key: banner}}}]' : 'volumeMounts: [{name: shop, mountPath: /config' + (use == 'subPath' ? '/banner, subPath: banner' : '') + '}]' }}
+        {{ use == 'variable' ? 'envFrom: [configMapRef: {name: shop}]' : 'volumeMounts: [{name: shop, mountPath: /config' + (use == 'subPath' ? '/banner, subPath: banner' : '') + '}]' }}
