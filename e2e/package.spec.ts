@@ -87,8 +87,9 @@ test("the installed package knows which values passed a built-in experiment @lon
   // Without the archive, this neighbour of a passing value would count.
   const file = join(project, "experiment/student.hand-in.json")
   writeFileSync(file, readFileSync(file, "utf8").replaceAll("sleep=10", "sleep=12"))
-  const sheet = orrery(project, "grade", file, "--course", "experiment/course", "--json", "--no-cache")
-  expect(JSON.parse(sheet).students).toMatchObject([{ work: [{ points: 0, recordedPoints: 1 }] }])
+  expect(() => orrery(project, "grade", file, "--course", "experiment/course", "--json", "--no-cache")).toThrow(
+    expect.objectContaining({ status: 1, stdout: expect.stringMatching(/"points": ?0,.*"recordedPoints": ?1/s) }),
+  )
 })
 
 test("the installed package writes a figure as one file @long", async ({ page }) => {

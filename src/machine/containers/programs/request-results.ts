@@ -29,7 +29,10 @@ export interface RequestProgress {
    * codes.
    */
   readonly missed: readonly Pick<DnsResponse, "name" | "code">[]
-  /** Set once the SYN was retransmitted. A request travels with its SYN, so this is the only sign of a failed handshake. */
+  /**
+   * Set once the SYN was retransmitted. A request travels with its SYN, so this is the only sign of a failed handshake,
+   * and it stays set if a later attempt gets through.
+   */
   readonly synLost?: true
 }
 
