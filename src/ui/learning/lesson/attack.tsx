@@ -47,7 +47,7 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
   const values = new Map(Object.entries(record.walk.values[step] ?? {}))
   const opened = record.hints[attack.id] ?? 0
   const retry = (): void => {
-    setUndone(current)
+    setUndone(current?.filter(({ state }) => state !== "open"))
     undoAttack(attack)
     if (attack.compares) revealTab("terminal")
   }
