@@ -28,6 +28,18 @@ test("it keeps them when waiting would miss the deadline", async () => {
   expect(await gradeSlower(30, "kubectl create namespace shop", "another")).toMatchObject({ status: "ok", points: 5 })
 })
 
+test("a result that was saved at its verdict is not flagged when the verdict comes later", async () => {
+  const result = takeExam(scenario, "Student 1", (cluster) => {
+    cluster.command("(sleep 1; kubectl create namespace shop) &")
+    cluster.runUntil(() => cluster.hasEnded, seconds(20))
+  })
+  const outcomes = { actions: {}, state: { "Goal created": "passed" } }
+  const text = JSON.stringify({ ...result, recording: { ...result.recording, engine: "another", outcomes } })
+  const graded = await grade(scenario, { file: "result.json", text: text.replace("sleep 1", "sleep 9") })
+  expect(graded).toMatchObject({ status: "ok", points: 5 })
+  expect(notesOf(graded)).toEqual([])
+})
+
 test("a result of this engine is replayed at its recorded times", async () => {
   expect(await gradeSlower(6, dependent)).toMatchObject({ status: "flagged", points: 0 })
 })

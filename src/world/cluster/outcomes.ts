@@ -22,6 +22,10 @@ const stillRunning = "still running"
 export const outageCostSubject = "Cost of own outages"
 export const goalSubject = (name: string): string => `Goal ${name}`
 
+/** The name of the goal that a subject stands for. Undefined for any other subject. */
+export const goalIn = (subject: string): string | undefined =>
+  subject.startsWith(goalSubject("")) ? subject.slice(goalSubject("").length) : undefined
+
 /** Notes how each command ends. The exit code alone would hide the failure in `kubectl delete pod x; sleep 1`. */
 export function noteOutcome(notes: Table<string, string>, value: Json): void {
   const output = value as TerminalOutput | null
@@ -122,7 +126,7 @@ export function compareDecided(
   kernel: Kernel,
   inputs: readonly Input[],
 ): readonly OutcomeDifference[] {
-  const goals = Object.entries(state).filter(([subject]) => subject.startsWith(goalSubject("")))
+  const goals = Object.entries(state).filter(([subject]) => goalIn(subject) !== undefined)
   return compareOutcomes({ actions, state: Object.fromEntries(goals) }, kernel, inputs).filter(
     ({ replayed }) => replayed !== stillRunning && replayed !== "undecided",
   )

@@ -10,6 +10,7 @@ import { inputsOf } from "./branch-inputs.ts"
 import { CommandReplay, type RunningCommand } from "./command-replay.ts"
 import type { Redating } from "./commits/redating.ts"
 import { delayedInputTime, delayedTime, type Delay, type Delays } from "./delays.ts"
+import { goalWait, type LostGoals } from "./goal-wait.ts"
 import { rolloutWait } from "./rollout-wait.ts"
 import { Waits, type Waited } from "./waits.ts"
 
@@ -24,10 +25,12 @@ const commitWaitMax = minutes(10)
 /** What an input waits for. */
 export interface Policy {
   readonly commands: readonly Waited[]
+  /** Whether the first action also waits for the scenario's setup. */
+  readonly setup?: true
   /** Whether a command also waits for a rollout, if it would otherwise end differently. */
   readonly rollouts?: true
-  /** The time that each step of a lesson gains, before its mark. So does the lesson's setup. */
-  readonly pause?: Micros
+  /** The goals that every input, and the saved moment, also waits for. */
+  readonly goals?: LostGoals
 }
 
 /** How far the replay of a branch has come. */
@@ -99,12 +102,12 @@ export class Attempt {
       if (input === this.#firstAfterSaving) yield* this.#awaitSaving(branch, position, waits)
       const due = micros(delayedInputTime(input, delays) - 1)
       if (this.#redating.isNeeded) yield* replay.runTo(due)
-      const waited = this.#followsPast(branch, input)
+      const waited = this.#awaitsOpening(branch, input)
         ? yield* this.#timeToOpening(replay, due)
         : yield* this.#extraTime(replay, due, (command) => waits.before(input, command))
-      const paused = plus(waited, this.#pauseBefore(branch, input))
-      const at = plus(delayedInputTime(input, delays), paused)
-      const by = plus(paused, yield* this.#timeForRollout(replay, input, at, waits))
+      const watched = plus(waited, yield* this.#timeForGoals(replay, plus(due, waited)))
+      const at = plus(delayedInputTime(input, delays), watched)
+      const by = plus(watched, yield* this.#timeForRollout(replay, input, at, waits))
       if (by > 0) delays.push({ from: input.at, firstInput: input.number, by })
       replay.send(input, delayedInputTime(input, delays))
       this.#redating.follow({ branch, delays, lastSent: input.number })
@@ -118,7 +121,9 @@ export class Attempt {
 
   *#awaitSaving(branch: SavedBranch, { replay, delays }: Position, waits: Waits): Sliced<void> {
     const { now } = this.#saved
-    const by = yield* this.#extraTime(replay, delayedTime(now, delays), (command) => waits.beforeSaving(command))
+    const due = delayedTime(now, delays)
+    const waited = yield* this.#extraTime(replay, due, (command) => waits.beforeSaving(command))
+    const by = plus(waited, yield* this.#timeForGoals(replay, plus(due, waited)))
     if (by > 0) delays.push({ from: now, firstInput: this.#firstAfterSaving?.number ?? Infinity, by })
     this.#beforeSaving = { replay: replay.fork(), branch, delays }
   }
@@ -136,30 +141,29 @@ export class Attempt {
     yield* replay.runTo(micros(limit), () => replay.kernel.commits.length < commits.length || replay.running.length > 0)
   }
 
-  /** Whether this is the learner's first action in a scenario with a past. Only a rewind lets them act earlier. */
-  #followsPast(branch: SavedBranch, input: Input): boolean {
+  /** A learner can act during the setup, but only a rewind lets them act in a scenario's past. */
+  #awaitsOpening(branch: SavedBranch, input: Input): boolean {
     const before = branch.inputs[branch.inputs.indexOf(input) - 1]?.body
-    return this.#policy.commands.length > 0 && before?.type === "play/start" && hasPast(before.script)
+    if (before?.type !== "play/start" || this.#policy.commands.length === 0) return false
+    return this.#policy.setup === true || hasPast(before.script)
   }
 
-  #pauseBefore({ inputs }: SavedBranch, input: Input): Micros {
-    const { pause = micros(0) } = this.#policy
-    if (pause === 0 || pause > this.#waitLeft) return micros(0)
-    const isFirstAction = inputs[inputs.indexOf(input) - 1]?.body.type === "play/start"
-    if (!isFirstAction && input.body.type !== "play/mark") return micros(0)
-    this.#waitLeft -= pause
-    return pause
-  }
-
-  /** How long after `due` the scenario's past is over. */
+  /** How long after `due` the scenario's setup and past are over. */
   *#timeToOpening(replay: CommandReplay, due: Micros): Sliced<Micros> {
     yield* replay.runTo(due)
     const ahead = replay.fork()
-    while (ahead.isInScenarioPast && ahead.now - due < waitMax && this.#waitLeft > 0) {
+    while (ahead.isPreparing && ahead.now - due < waitMax && this.#waitLeft > 0) {
       this.#waitLeft -= pollInterval
       yield* ahead.runTo(plus(ahead.now, pollInterval))
     }
-    return micros(ahead.isInScenarioPast ? 0 : ahead.now - due)
+    return micros(ahead.isPreparing ? 0 : ahead.now - due)
+  }
+
+  *#timeForGoals(replay: CommandReplay, due: Micros): Sliced<Micros> {
+    if (!this.#policy.goals) return micros(0)
+    const { wait, simulated } = yield* goalWait(replay, due, this.#policy.goals, this.#waitLeft)
+    this.#waitLeft -= simulated
+    return wait
   }
 
   *#timeForRollout(replay: CommandReplay, input: Input, at: Micros, waits: Waits): Sliced<Micros> {

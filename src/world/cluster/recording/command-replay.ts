@@ -6,7 +6,7 @@ import type { Input } from "../../../core/sim/recording.ts"
 import { hostOf, type HostLost } from "../../../core/sim/types.ts"
 import { World } from "../../../core/sim/world.ts"
 import { isTerminalInput, type TerminalOutput } from "../../../machine/shell/terminal.ts"
-import { isSimulatingPast, type RunnerState } from "../../scenarios/run-state.ts"
+import { isSimulatingPast, type RunnerState, type RunState } from "../../scenarios/run-state.ts"
 
 /** A recorded command line that has not ended. */
 export interface RunningCommand {
@@ -45,9 +45,15 @@ export class CommandReplay {
     return [...this.#running.values()]
   }
 
-  get isInScenarioPast(): boolean {
-    const runState = (this.kernel.inspect("director")[0] as RunnerState | undefined)?.runState
-    return runState !== undefined && isSimulatingPast(runState)
+  get runState(): RunState | undefined {
+    return (this.kernel.inspect("director")[0] as RunnerState | undefined)?.runState
+  }
+
+  /** Whether a scenario is still in its setup or its past. */
+  get isPreparing(): boolean {
+    const { runState } = this
+    if (!runState || runState.endedAt !== undefined) return false
+    return runState.startedAt === undefined || isSimulatingPast(runState)
   }
 
   fork(): CommandReplay {

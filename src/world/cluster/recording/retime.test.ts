@@ -1,5 +1,5 @@
 // @slow
-import { assert, expect, test, vi } from "vitest"
+import { assert, describe, expect, test, vi } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
 import { engineId } from "../engine-id.ts"
@@ -155,6 +155,58 @@ test("a branch inherits the delays before its fork, and a lecture's moments move
   ])
   expect(retimed.moments?.map(({ at }) => rounded(at))).toEqual([14, 16, 10])
   expect(retime(retimed)).toBe(retimed)
+})
+
+const start = (script: object): Action => [20, { type: "play/start", script: { title: "Test", ...script } }]
+
+/** The times of a scenario's run, which begins at 20 s. Its first action is input 2. */
+function timesOfRun(script: object, actions: Action[], now: number, outcomes: object): number[] {
+  const inputs = inputsFrom(1, [start(script), ...actions]).map(({ body: { run, ...body }, ...input }) =>
+    "line" in body ? { ...input, body: { run, ...body } } : { ...input, to: "laptop/director", body },
+  )
+  const branches = [{ ...branch([], now), inputs }]
+  return timesOf(recording([], now, { branches, outcomes: { actions: {}, state: {}, ...outcomes } })).slice(1)
+}
+
+describe("a goal that now takes longer", () => {
+  const takes = (stable: string) => ({ goals: [{ name: "made", stable, expect: "exists('ConfigMap', 'a')" }] })
+  const passed = { state: { "Goal made": "passed" } }
+  const create: Action = [21, line("kubectl create configmap a")]
+  const look: Action = [23, line("kubectl get configmap a")]
+  const remove: Action = [30, line("kubectl delete configmap a")]
+
+  test("delays the action that would undo it, and no earlier one", () => {
+    expect(timesOfRun(takes("11s"), [create, look, remove], 40, passed)).toEqual([21, 23, 32, 42])
+  })
+
+  test("delays the saved moment", () => {
+    expect(timesOfRun(takes("11s"), [create], 30, passed)).toEqual([21, 32])
+  })
+
+  test("is awaited for up to 30 seconds", () => {
+    expect(timesOfRun(takes("35s"), [create, remove], 40, passed)).toEqual([21, 56, 66])
+    expect(timesOfRun(takes("45s"), [create, remove], 40, passed)).toEqual([21, 30, 40])
+  })
+
+  test("is not awaited unless it had passed", () => {
+    const undecided = { state: { "Goal made": "undecided" } }
+    expect(timesOfRun(takes("11s"), [create, remove], 40, undecided)).toEqual([21, 30, 40])
+  })
+})
+
+test("the first action waits for a setup that now takes longer, but only if an outcome depends on it", () => {
+  // This cluster starts no Pods, so the setup waits a minute for the Deployment.
+  const labels = { app: "web" }
+  const template = { metadata: { labels }, spec: { containers: [{ name: "web", image: "nginx" }] } }
+  const spec = { selector: { matchLabels: labels }, template }
+  const web = { apiVersion: "apps/v1", kind: "Deployment", metadata: { name: "web" }, spec }
+  const script = {
+    manifests: [{ name: "web.yaml", text: JSON.stringify(web) }],
+    timeline: [{ name: "prepare", at: "0s", do: { kubectl: "create configmap a" } }],
+  }
+  const needsSetup = line("sleep 1; kubectl get configmap a")
+  expect(timesOfRun(script, [[25, needsSetup]], 30, succeeded(2).outcomes)).toEqual([80, 85])
+  expect(timesOfRun(script, [[25, line("true")]], 30, succeeded(2).outcomes)).toEqual([25, 30])
 })
 
 const withGit = { topology: { profile: 4, nodes: 1 } }

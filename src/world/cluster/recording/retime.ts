@@ -9,6 +9,7 @@ import { commitsField } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
 import { engineId, openCluster } from "../cluster.ts"
+import { goalIn, type OutcomeDifference } from "../outcomes.ts"
 import { readTopology } from "../topology.ts"
 import { Attempt, type Policy } from "./attempt.ts"
 import { inputsOf } from "./branch-inputs.ts"
@@ -16,13 +17,16 @@ import { Guesses, Redating } from "./commits/redating.ts"
 import { withDelays, type Delay, type Delays } from "./delays.ts"
 import type { Waited } from "./waits.ts"
 
-/** The waits to repeat. Each policy is tried only if those before it do not reproduce the recorded outcomes. */
-const policies: readonly (readonly Waited[])[] = [["yes", "probably"], ["yes", "probably", "maybe"], ["yes"]]
+/** The commands to wait for. Each policy is tried only if those before it do not reproduce the recorded outcomes. */
+const firstPolicy: readonly Waited[] = ["yes", "probably"]
+const otherPolicies: readonly (readonly Waited[])[] = [["yes", "probably", "maybe"], ["yes"]]
+
+/** The short wait comes first, because a long one can also delay actions that never waited for the goal. */
+const goalWaitsMax = [seconds(4), seconds(30)]
 
 /** A command whose id was corrected can make a commit that a later one quotes. Each such step may take a replay. */
 const replaysMax = 12
 
-const stepPause = seconds(4)
 const idleMax = minutes(10)
 
 export interface Retimed {
@@ -39,7 +43,7 @@ export const retime = (saved: Saved, applied: readonly Delay[] = []): Saved =>
 /** Restores only the ids of commits, for any engine: an edit of the scenario can move commits too. */
 export function redate(saved: Saved, applied: readonly Delay[] = []): Saved {
   if (!new Redating(saved, new Guesses(), applied).isNeeded) return saved
-  return runSlices(new Retiming(saved, applied).under({ commands: [] })).saved
+  return runSlices(new Retiming(saved, applied).under({ commands: [] })).retimed.saved
 }
 
 /**
@@ -47,43 +51,48 @@ export function redate(saved: Saved, applied: readonly Delay[] = []): Saved {
  * commit has its recorded id. `applied` lists the delays that the caller has already given the inputs.
  */
 export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced<Retimed> {
-  let best: Retimed = { saved, delays: undefined }
-  if (saved.engine === engineId) return best
+  if (saved.engine === engineId) return { saved, delays: undefined }
   const retiming = new Retiming(saved, applied)
-  let fewest = Infinity
-  let retries: readonly Policy[] = []
-  const hasSteps = isLessonToCheck(saved)
-  for (const commands of policies) {
-    const { attempt, ...retimed } = yield* retiming.under({ commands })
-    const { hasOverlap, hasOtherOutcome } = attempt
-    if (!hasOverlap && !hasOtherOutcome && !hasSteps) return retimed
-    const differences = yield* attempt.differences(retimed.saved)
-    if (differences.length < fewest) {
-      best = retimed
-      fewest = differences.length
-      const policy: Policy = { commands, ...(hasOtherOutcome && { rollouts: true }) }
-      // Pauses can change generated names, so only a lost goal is worth them.
-      const isGoalLost = hasSteps && differences.some(({ recorded }) => recorded === "passed")
-      retries = [...(hasOtherOutcome ? [policy] : []), ...(isGoalLost ? [{ ...policy, pause: stepPause }] : [])]
-    }
-    if (differences.length === 0 || !hasOverlap) break
-  }
-  for (const policy of retries) {
-    if (fewest === 0) break
-    const { attempt, ...retimed } = yield* retiming.under(policy)
-    const differences = yield* attempt.differences(retimed.saved)
-    if (differences.length < fewest) [best, fewest] = [retimed, differences.length]
-  }
-  return best
+  const first = yield* retiming.under({ commands: firstPolicy })
+  const { hasOverlap, hasOtherOutcome } = first.attempt
+  if (!hasOverlap && !hasOtherOutcome && !hasGoalsToCheck(saved)) return first.retimed
+
+  let best = yield* compared(first)
+  if (hasOverlap) for (const commands of otherPolicies) best = yield* retiming.improve(best, { commands })
+  const patient: Policy = { ...best.policy, setup: true, ...(best.attempt.hasOtherOutcome && { rollouts: true }) }
+  if (patient.rollouts) best = yield* retiming.improve(best, patient)
+  const names = lostGoals(best)
+  for (const waitMax of goalWaitsMax)
+    if (lostGoals(best).length > 0) best = yield* retiming.improve(best, { ...patient, goals: { names, waitMax } })
+  return best.retimed
 }
 
+/** The result of one policy. */
+interface Candidate {
+  readonly policy: Policy
+  readonly attempt: Attempt
+  readonly retimed: Retimed
+}
+
+interface Compared extends Candidate {
+  readonly differences: readonly OutcomeDifference[]
+}
+
+function* compared(candidate: Candidate): Sliced<Compared> {
+  return { ...candidate, differences: yield* candidate.attempt.differences(candidate.retimed.saved) }
+}
+
+/** The goals that had passed in the recording, and do not in this replay. */
+const lostGoals = ({ differences }: Compared): readonly string[] =>
+  differences.flatMap(({ subject, recorded }) => (recorded === "passed" ? (goalIn(subject) ?? []) : []))
+
 /**
- * A learner may go on as soon as a goal is met, which no command shows. Finding a goal that is now met too late takes a
- * replay to the saved moment, so a lesson that was left running is not checked.
+ * No command shows that a goal is now met too late. Finding such a goal takes a replay to the saved moment, so a cluster
+ * that was left running is not checked.
  */
-function isLessonToCheck(saved: Saved): boolean {
-  const inputs = inputsOf(saved, saved.branch)
-  return inputs.some(({ body }) => body.type === "play/mark") && saved.now - (inputs.at(-1)?.at ?? 0) <= idleMax
+function hasGoalsToCheck(saved: Saved): boolean {
+  const idleTime = saved.now - (inputsOf(saved, saved.branch).at(-1)?.at ?? 0)
+  return Object.values(saved.outcomes?.state ?? {}).includes("passed") && idleTime <= idleMax
 }
 
 /** The attempts at one recording, which share what they have found out about its commits. */
@@ -102,14 +111,22 @@ class Retiming {
     this.#setup = openCluster(topology, { epochMicros: saved.epochMicros, shards: 1 }).setup
   }
 
+  /** Tries another policy unless `best` reproduces every outcome, and keeps it only if fewer outcomes then differ. */
+  *improve(best: Compared, policy: Policy): Sliced<Compared> {
+    if (best.differences.length === 0) return best
+    const next = yield* compared(yield* this.under(policy))
+    return next.differences.length < best.differences.length ? next : best
+  }
+
   /** Replays under one policy, and again for as long as more of the quoted ids are found. */
-  *under(policy: Policy): Sliced<Retimed & { readonly attempt: Attempt }> {
+  *under(policy: Policy): Sliced<Candidate> {
     for (;;) {
       const redating = new Redating(this.#saved, this.#guesses, this.#applied)
       const attempt = new Attempt(this.#saved, this.#setup, policy, redating)
       const delays = yield* attempt.run()
       const isImproved = --this.#replaysLeft > 0 && (yield* redating.improve(attempt.commits))
-      if (!isImproved) return { attempt, delays, saved: withCommits(withDelays(this.#saved, delays), attempt) }
+      if (isImproved) continue
+      return { policy, attempt, retimed: { saved: withCommits(withDelays(this.#saved, delays), attempt), delays } }
     }
   }
 }
