@@ -1,12 +1,13 @@
 // @long
-import { expect, test } from "vitest"
+import { dirname } from "node:path"
+import { describe, expect, test } from "vitest"
+import { groupBy } from "../../../src/core/base/group.ts"
 import { sampleCases } from "../../../src/dev/testing/sample-cases.ts"
 import { open } from "../headless.ts"
 import { fixture, fixturePath } from "../release-709eb452.ts"
 import { alteredOrrery, replayAltered } from "./altered/engine.ts"
-import { expectSameOutcomes, type NamedText } from "./check-timings.ts"
-import { ofKind, quotingResult, quotingResults, recordingNamed } from "./files.ts"
-import { sample } from "./sample.ts"
+import { expectSameInCorpus, expectSameOutcomes, type NamedText } from "./check-timings.ts"
+import { ofKind, quotingResult, quotingResults } from "./files.ts"
 
 const quoting = quotingResults.map((name): NamedText => [name, quotingResult(name)])
 
@@ -28,24 +29,19 @@ test("they are kept once this engine has saved the results", async () => {
   await expectSameOutcomes("slowest", resaved)
 })
 
-test.each(sampleCases(["slower", "faster"] as const, 1))(
-  "a sample keeps its outcomes and points on the %s engine",
-  (timings) => {
-    const names = [...sampleCases(sample(ofKind("lessons"), 6), 2), ...sampleCases(sample(ofKind("drills"), 3), 1)]
-    return expectSameOutcomes(
-      timings,
-      names.map((name) => [name, recordingNamed(name).text]),
-    )
-  },
-)
+const sampled = [...sampleCases(ofKind("lessons"), 2), ...sampleCases([...ofKind("drills"), ...ofKind("exams")], 1)]
 
-test("a command or a lesson's step waits for the Pods that were ready when it was recorded", () => {
-  const names = ["0.2.0/lessons/statefulsets", "0.3.0/lessons/hardening", "0.4.0/lessons/start"]
-  return expectSameOutcomes(
-    "slower",
-    names.map((name) => [name, recordingNamed(name).text]),
+describe.each(sampleCases(["slower", "faster"] as const, 1))("on the %s engine", (timings) => {
+  test.each([...groupBy(sampled, dirname)])("%s keep their outcomes and points", (_, names) =>
+    expectSameInCorpus(timings, names),
   )
 })
+
+test.each([
+  ["a command waits for the Pods that were ready", "0.2.0/lessons/statefulsets"],
+  ["a lesson's step waits for the goal of the one before", "0.4.0/lessons/start"],
+  ["the saved moment waits for the verdict", "0.2.0/drills/zone-loss"],
+])("on the slower engine, %s", (_, name) => expectSameInCorpus("slower", [name]))
 
 test("the student of 0.3.0 keeps every point, without a flag", async () => {
   const [handIn, course] = [fixturePath("results/student.hand-in.json"), fixturePath("course")]

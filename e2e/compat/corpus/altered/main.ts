@@ -5,27 +5,33 @@ import { assert } from "../../../../src/core/base/assert.ts"
 import { provideQuickJs } from "../../../../src/machine/javascript/binary.ts"
 import { gradeRun } from "../../../../src/worker/grading/grade.ts"
 import { isStart, readSubmission } from "../../../../src/worker/grading/result.ts"
+import type { GradedRun } from "../../../../src/worker/protocol/grading.ts"
 import { inputsOf } from "../../../../src/world/cluster/recording/branch-inputs.ts"
 import { readTopology } from "../../../../src/world/cluster/topology.ts"
 import { replayFile, type Replayed } from "../replay.ts"
 
 export interface AlteredReplay extends Replayed {
-  /** The points of a result file, graded against the scenario in it. */
-  readonly graded: number | undefined
+  /** The grade of a result file, against the scenario in it. */
+  readonly graded: Pick<GradedRun, "points" | "warnings"> | undefined
 }
 
-async function gradedPoints(text: string): Promise<number | undefined> {
+async function gradeOf(text: string): Promise<AlteredReplay["graded"]> {
   const read = await readSubmission(text)
   if (!read.ok || !read.value.claims) return undefined
   const { saved } = read.value
   const start = inputsOf(saved, saved.branch).find(isStart)
   const topology = readTopology(saved.topology)
   assert(start && !("error" in topology), "a result has a scenario")
-  return gradeRun({ name: "", seed: 1, topology, script: start.body.script }, undefined, read.value).points
+  const { points, warnings } = gradeRun(
+    { name: "", seed: 1, topology, script: start.body.script },
+    undefined,
+    read.value,
+  )
+  return { points, warnings }
 }
 
 provideQuickJs(readQuickJs)
 const replays: AlteredReplay[] = []
 for (const text of (await json(process.stdin)) as readonly string[])
-  replays.push({ ...replayFile(text), graded: await gradedPoints(text) })
+  replays.push({ ...replayFile(text), graded: await gradeOf(text) })
 console.log(JSON.stringify(replays))
