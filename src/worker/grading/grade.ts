@@ -91,7 +91,7 @@ export function gradeRun(
   if (isUnexplained && hasOtherHistory(submitted.saved)) warnings.push(otherHistory)
   // A student who watches the replay of a finished run hands it in at an earlier time than its end.
   const rewoundBy = Math.max(0, (saved.branches.find(({ id }) => id === saved.branch)?.end ?? 0) - saved.now)
-  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > screened.now + rewoundBy
+  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > replayed.now + rewoundBy
   const differences = isComparable ? replayed.differences : (seen?.differences ?? [])
   const { sitting } = saved
   if (sitting && sitting.pauses > 0 && !allowsPausing(scenario.script))

@@ -28,7 +28,7 @@ test("it keeps them when waiting would miss the deadline", async () => {
   expect(await gradeSlower(30, "kubectl create namespace shop", "another")).toMatchObject({ status: "ok", points: 5 })
 })
 
-test("a result that was saved at its verdict is not flagged when the verdict comes later", async () => {
+test("a result that was saved at its verdict gets no flag or note when the verdict comes later", async () => {
   const result = takeExam(scenario, "Student 1", (cluster) => {
     cluster.command("(sleep 1; kubectl create namespace shop) &")
     cluster.runUntil(() => cluster.hasEnded, seconds(20))
@@ -37,6 +37,7 @@ test("a result that was saved at its verdict is not flagged when the verdict com
   const text = JSON.stringify({ ...result, recording: { ...result.recording, engine: "another", outcomes } })
   const graded = await grade(scenario, { file: "result.json", text: text.replace("sleep 1", "sleep 9") })
   expect(graded).toMatchObject({ status: "ok", points: 5 })
+  expect(graded).not.toHaveProperty("isUnfinished")
   expect(notesOf(graded)).toEqual([])
 })
 

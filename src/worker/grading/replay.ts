@@ -38,6 +38,8 @@ export interface TrustedRun extends Pick<Saved, "engine" | "now" | "outcomes"> {
 export interface Replayed {
   /** The inputs, with the times at which they ran. */
   readonly inputs: readonly Input[]
+  /** When the recording was saved, after any waits. */
+  readonly now: Micros
   readonly final: ScenarioRunView
   /** From the recorded outcomes. */
   readonly differences: readonly OutcomeDifference[]
@@ -161,7 +163,7 @@ function replayToSaving({ topology, inputs, commits, now, outcomes }: TrustedRun
     runUntilOver(lastDeadline(view(), handedInAt) + overtime)
     const final = view()
     assert(final, "the inputs start a scenario")
-    return { inputs, final, differences, whenSaved }
+    return { inputs, now, final, differences, whenSaved }
   }
   return { hasEnded: runner()?.runState?.endedAt !== undefined, hasSameOutcomes, finish }
 }

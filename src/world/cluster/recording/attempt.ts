@@ -1,6 +1,6 @@
 import { assert } from "../../../core/base/assert.ts"
 import type { Sliced } from "../../../core/base/slices.ts"
-import { micros, millis, minutes, plus, type Micros } from "../../../core/base/time.ts"
+import { micros, millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import type { CommitTime } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
@@ -10,7 +10,7 @@ import { inputsOf } from "./branch-inputs.ts"
 import { CommandReplay, type RunningCommand } from "./command-replay.ts"
 import type { Redating } from "./commits/redating.ts"
 import { delayedInputTime, delayedTime, type Delay, type Delays } from "./delays.ts"
-import { goalWait, type LostGoals } from "./goal-wait.ts"
+import { goalWait, goalsToAwait } from "./goal-wait.ts"
 import { rolloutWait } from "./rollout-wait.ts"
 import { Waits, type Waited } from "./waits.ts"
 
@@ -21,6 +21,7 @@ const waitMax = minutes(2)
 const totalWaitMax = minutes(30)
 /** How long after a branch's last input its commits are awaited. No input can quote a later one. */
 const commitWaitMax = minutes(10)
+const pauseLength = seconds(4)
 
 /** What an input waits for. */
 export interface Policy {
@@ -29,8 +30,8 @@ export interface Policy {
   readonly setup?: true
   /** Whether a command also waits for a rollout, if it would otherwise end differently. */
   readonly rollouts?: true
-  /** The goals that every input, and the saved moment, also waits for. */
-  readonly goals?: LostGoals
+  /** Adds a few seconds before a lesson's first action and each of its marks, or before every action. */
+  readonly pauses?: "steps" | "actions"
 }
 
 /** How far the replay of a branch has come. */
@@ -82,6 +83,16 @@ export class Attempt {
     return compareDecided(commands, this.#beforeSaving.replay.kernel, inputsOf(this.#saved, branch)).length > 0
   }
 
+  /** Whether the first action came before the scenario's clock had started. Call it after `differences`. */
+  get hasActionInSetup(): boolean {
+    assert(this.#beforeSaving, "the attempt has run")
+    const { replay, delays } = this.#beforeSaving
+    const inputs = inputsOf(this.#saved, this.#saved.branch)
+    const first = inputs[inputs.findLastIndex(({ body }) => body.type === "play/start") + 1]
+    const startedAt = replay.runState && (replay.runState.startedAt ?? Infinity)
+    return first !== undefined && startedAt !== undefined && delayedInputTime(first, delays) < startedAt
+  }
+
   /** The recorded outcomes that differ with the delays of `run`. */
   *differences(retimed: Saved): Sliced<readonly OutcomeDifference[]> {
     if (!retimed.outcomes) return []
@@ -105,9 +116,9 @@ export class Attempt {
       const waited = this.#awaitsOpening(branch, input)
         ? yield* this.#timeToOpening(replay, due)
         : yield* this.#extraTime(replay, due, (command) => waits.before(input, command))
-      const watched = plus(waited, yield* this.#timeForGoals(replay, plus(due, waited)))
-      const at = plus(delayedInputTime(input, delays), watched)
-      const by = plus(watched, yield* this.#timeForRollout(replay, input, at, waits))
+      const paused = plus(waited, this.#pauseBefore(branch, input))
+      const at = plus(delayedInputTime(input, delays), paused)
+      const by = plus(paused, yield* this.#timeForRollout(replay, input, at, waits))
       if (by > 0) delays.push({ from: input.at, firstInput: input.number, by })
       replay.send(input, delayedInputTime(input, delays))
       this.#redating.follow({ branch, delays, lastSent: input.number })
@@ -122,8 +133,9 @@ export class Attempt {
   *#awaitSaving(branch: SavedBranch, { replay, delays }: Position, waits: Waits): Sliced<void> {
     const { now } = this.#saved
     const due = delayedTime(now, delays)
-    const waited = yield* this.#extraTime(replay, due, (command) => waits.beforeSaving(command))
-    const by = plus(waited, yield* this.#timeForGoals(replay, plus(due, waited)))
+    const forCommands = yield* this.#extraTime(replay, due, (command) => waits.beforeSaving(command))
+    const goals = this.#policy.commands.length > 0 && !this.#firstAfterSaving ? goalsToAwait(this.#saved) : []
+    const by = plus(forCommands, yield* goalWait(replay, plus(due, forCommands), goals))
     if (by > 0) delays.push({ from: now, firstInput: this.#firstAfterSaving?.number ?? Infinity, by })
     this.#beforeSaving = { replay: replay.fork(), branch, delays }
   }
@@ -141,11 +153,23 @@ export class Attempt {
     yield* replay.runTo(micros(limit), () => replay.kernel.commits.length < commits.length || replay.running.length > 0)
   }
 
-  /** A learner can act during the setup, but only a rewind lets them act in a scenario's past. */
+  /** Whether this is a first action that waits. A learner can act during a setup, but not during a scenario's past. */
   #awaitsOpening(branch: SavedBranch, input: Input): boolean {
     const before = branch.inputs[branch.inputs.indexOf(input) - 1]?.body
     if (before?.type !== "play/start" || this.#policy.commands.length === 0) return false
     return this.#policy.setup === true || hasPast(before.script)
+  }
+
+  #pauseBefore({ inputs }: SavedBranch, input: Input): Micros {
+    const { pauses } = this.#policy
+    if (!pauses || pauseLength > this.#waitLeft) return micros(0)
+    const before = inputs[inputs.indexOf(input) - 1]
+    const isStep = before?.body.type === "play/start" || input.body.type === "play/mark"
+    // A button can send several inputs at once.
+    const isAction = before !== undefined && before.at < input.at
+    if (!isStep && !(pauses === "actions" && isAction)) return micros(0)
+    this.#waitLeft -= pauseLength
+    return pauseLength
   }
 
   /** How long after `due` the scenario's setup and past are over. */
@@ -157,13 +181,6 @@ export class Attempt {
       yield* ahead.runTo(plus(ahead.now, pollInterval))
     }
     return micros(ahead.isPreparing ? 0 : ahead.now - due)
-  }
-
-  *#timeForGoals(replay: CommandReplay, due: Micros): Sliced<Micros> {
-    if (!this.#policy.goals) return micros(0)
-    const { wait, simulated } = yield* goalWait(replay, due, this.#policy.goals, this.#waitLeft)
-    this.#waitLeft -= simulated
-    return wait
   }
 
   *#timeForRollout(replay: CommandReplay, input: Input, at: Micros, waits: Waits): Sliced<Micros> {

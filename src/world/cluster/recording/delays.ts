@@ -12,13 +12,6 @@ export interface Delay {
 /** The delays of each branch, by its ID. */
 export type Delays = Readonly<Record<number, readonly Delay[]>>
 
-/** A wait that was found by running copies of the cluster. */
-export interface TriedWait {
-  readonly wait: Micros
-  /** The time that the copies took. */
-  readonly simulated: number
-}
-
 /** The new time of a recorded moment. */
 export const delayedTime = (at: Micros, delays: readonly Delay[] = []): Micros =>
   delays.reduce((sum, { from, by }) => (from <= at ? plus(sum, by) : sum), at)

@@ -1,35 +1,41 @@
-// A learner goes on, or saves their result, as soon as a goal is met. If it is now met a little later, their next action
-// can undo it before it counts, and the saved moment can come before the verdict.
+// A learner can save their result as soon as its last goal is met. If that now happens a little later, the saved moment
+// would come before the verdict.
 import type { Sliced } from "../../../core/base/slices.ts"
-import { micros, millis, plus, type Micros } from "../../../core/base/time.ts"
+import { micros, millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import type { Saved } from "../../../core/sim/recording.ts"
 import type { GoalState } from "../../scenarios/goals.ts"
+import { goalIn } from "../outcomes.ts"
+import { inputsOf } from "./branch-inputs.ts"
 import type { CommandReplay } from "./command-replay.ts"
-import type { TriedWait } from "./delays.ts"
 
 const pollInterval = millis(100)
-
-/** Goals that had passed in the recording and did not in a replay, and how long one action may wait for them. */
-export interface LostGoals {
-  readonly names: readonly string[]
-  readonly waitMax: Micros
-}
+const waitMax = seconds(30)
+const idleMax = minutes(10)
 
 /**
- * How long after `due` the last of the lost goals passes, of those that need only time. It looks no further ahead than
- * `budget`. The replay stops at `due`.
+ * The goals that had passed when the recording was saved. Checking them takes a replay to that moment, so there are none
+ * for a cluster that was left running.
  */
-export function* goalWait(replay: CommandReplay, due: Micros, lost: LostGoals, budget: number): Sliced<TriedWait> {
-  yield* replay.runTo(due)
+export function goalsToAwait(saved: Saved): readonly string[] {
+  const lastInputAt = inputsOf(saved, saved.branch).at(-1)?.at ?? 0
+  if (saved.now - lastInputAt > idleMax) return []
+  const passed = Object.entries(saved.outcomes?.state ?? {}).filter(([, value]) => value === "passed")
+  return passed.flatMap(([subject]) => goalIn(subject) ?? [])
+}
+
+/** How long after `due` the last of these goals passes. One that does not pass soon adds no time. */
+export function* goalWait(replay: CommandReplay, due: Micros, goals: readonly string[]): Sliced<Micros> {
   const count = ({ runState }: CommandReplay, state: GoalState["state"]): number =>
-    lost.names.filter((name) => runState?.goals.get(name)?.state === state).length
+    goals.filter((name) => runState?.goals.get(name)?.state === state).length
   let wait = micros(0)
-  if (count(replay, "open") === 0 || budget <= 0) return { wait, simulated: 0 }
+  if (goals.length > 0) yield* replay.runTo(due)
+  if (count(replay, "open") === 0) return wait
 
   const ahead = replay.fork()
-  while (count(ahead, "open") > 0 && ahead.now - due < Math.min(lost.waitMax, budget)) {
+  while (count(ahead, "open") > 0 && ahead.now - due < waitMax) {
     const passed = count(ahead, "passed")
     yield* ahead.runTo(plus(ahead.now, pollInterval))
     if (count(ahead, "passed") > passed) wait = micros(ahead.now - due)
   }
-  return { wait, simulated: ahead.now - due }
+  return wait
 }

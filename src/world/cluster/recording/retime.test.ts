@@ -170,27 +170,43 @@ function timesOfRun(script: object, actions: Action[], now: number, outcomes: ob
 
 describe("a goal that now takes longer", () => {
   const takes = (stable: string) => ({ goals: [{ name: "made", stable, expect: "exists('ConfigMap', 'a')" }] })
+  const lesson = { lesson: "test", marks: ["next"], ...takes("11s") }
   const passed = { state: { "Goal made": "passed" } }
   const create: Action = [21, line("kubectl create configmap a")]
-  const look: Action = [23, line("kubectl get configmap a")]
   const remove: Action = [30, line("kubectl delete configmap a")]
 
-  test("delays the action that would undo it, and no earlier one", () => {
-    expect(timesOfRun(takes("11s"), [create, look, remove], 40, passed)).toEqual([21, 23, 32, 42])
-  })
-
-  test("delays the saved moment", () => {
+  test("delays the saved moment, by up to 30 seconds", () => {
     expect(timesOfRun(takes("11s"), [create], 30, passed)).toEqual([21, 32])
+    expect(timesOfRun(takes("35s"), [create], 30, passed)).toEqual([21, 56])
+    expect(timesOfRun(takes("45s"), [create], 30, passed)).toEqual([21, 30])
   })
 
-  test("is awaited for up to 30 seconds", () => {
-    expect(timesOfRun(takes("35s"), [create, remove], 40, passed)).toEqual([21, 56, 66])
-    expect(timesOfRun(takes("45s"), [create, remove], 40, passed)).toEqual([21, 30, 40])
+  test("delays the saved moment until the last of several has passed, even if another outcome then differs", () => {
+    const goals = ["11s", "12s", "13s"].map((stable) => ({ ...takes(stable).goals[0], name: `for-${stable}` }))
+    const state = { "Goal for-11s": "passed", "Goal for-12s": "undecided", "Goal for-13s": "passed" }
+    expect(timesOfRun({ goals }, [create], 30, { state })).toEqual([21, 34])
   })
 
-  test("is not awaited unless it had passed", () => {
-    const undecided = { state: { "Goal made": "undecided" } }
-    expect(timesOfRun(takes("11s"), [create, remove], 40, undecided)).toEqual([21, 30, 40])
+  test("delays the next step of a lesson", () => {
+    const look: Action = [23, line("kubectl get configmap a")]
+    const mark: Action = [30, { type: "play/mark", name: "next" }]
+    expect(timesOfRun(lesson, [create, look, mark, remove], 40, passed)).toEqual([25, 27, 38, 38, 48])
+  })
+
+  test("delays every action of a lesson if that step has no mark", () => {
+    expect(timesOfRun(lesson, [create, remove], 40, passed)).toEqual([25, 38, 48])
+  })
+
+  test("delays no action in a scenario, whose rules may have been corrected", () => {
+    expect(timesOfRun(takes("11s"), [create, remove], 40, passed)).toEqual([21, 30, 40])
+  })
+
+  test("delays nothing unless it had passed", () => {
+    expect(timesOfRun(lesson, [create], 30, { state: { "Goal made": "undecided" } })).toEqual([21, 30])
+  })
+
+  test("delays nothing in a cluster that was left running", () => {
+    expect(timesOfRun(lesson, [create, remove], 700, passed)).toEqual([21, 30, 700])
   })
 })
 

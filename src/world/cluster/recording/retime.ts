@@ -4,30 +4,30 @@
 import { assert } from "../../../core/base/assert.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { runSlices, type Sliced } from "../../../core/base/slices.ts"
-import { minutes, seconds } from "../../../core/base/time.ts"
 import { commitsField } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
+import { isLessonScript } from "../../scenarios/script/written.ts"
 import { engineId, openCluster } from "../cluster.ts"
-import { goalIn, type OutcomeDifference } from "../outcomes.ts"
+import type { OutcomeDifference } from "../outcomes.ts"
 import { readTopology } from "../topology.ts"
 import { Attempt, type Policy } from "./attempt.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import { Guesses, Redating } from "./commits/redating.ts"
 import { withDelays, type Delay, type Delays } from "./delays.ts"
+import { goalsToAwait } from "./goal-wait.ts"
 import type { Waited } from "./waits.ts"
 
-/** The commands to wait for. Each policy is tried only if those before it do not reproduce the recorded outcomes. */
+/** The commands that an input waits for in the first replay. */
 const firstPolicy: readonly Waited[] = ["yes", "probably"]
+/** Each is tried only if those before it do not reproduce the recorded outcomes. */
 const otherPolicies: readonly (readonly Waited[])[] = [["yes", "probably", "maybe"], ["yes"]]
 
-/** The short wait comes first, because a long one can also delay actions that never waited for the goal. */
-const goalWaitsMax = [seconds(4), seconds(30)]
+/** A learner goes on as soon as a goal is met, which no command shows. A step need not begin with a mark. */
+const pausePolicies = ["steps", "actions"] as const
 
 /** A command whose id was corrected can make a commit that a later one quotes. Each such step may take a replay. */
 const replaysMax = 12
-
-const idleMax = minutes(10)
 
 export interface Retimed {
   /** The recording itself if it needs no change. */
@@ -55,15 +55,16 @@ export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced
   const retiming = new Retiming(saved, applied)
   const first = yield* retiming.under({ commands: firstPolicy })
   const { hasOverlap, hasOtherOutcome } = first.attempt
-  if (!hasOverlap && !hasOtherOutcome && !hasGoalsToCheck(saved)) return first.retimed
+  const hasGoals = goalsToAwait(saved).length > 0
+  if (!hasOverlap && !hasOtherOutcome && !hasGoals) return first.retimed
 
   let best = yield* compared(first)
   if (hasOverlap) for (const commands of otherPolicies) best = yield* retiming.improve(best, { commands })
-  const patient: Policy = { ...best.policy, setup: true, ...(best.attempt.hasOtherOutcome && { rollouts: true }) }
-  if (patient.rollouts) best = yield* retiming.improve(best, patient)
-  const names = lostGoals(best)
-  for (const waitMax of goalWaitsMax)
-    if (lostGoals(best).length > 0) best = yield* retiming.improve(best, { ...patient, goals: { names, waitMax } })
+  if (best.attempt.hasOtherOutcome) best = yield* retiming.improve(best, { rollouts: true })
+  if (best.attempt.hasActionInSetup) best = yield* retiming.improve(best, { setup: true })
+  // Pauses can change generated names, so only a lesson's lost goal is worth them.
+  for (const pauses of hasGoals && isLesson(saved) ? pausePolicies : [])
+    if (lostGoalCount(best) > 0) best = yield* retiming.improve(best, { pauses })
   return best.retimed
 }
 
@@ -82,18 +83,16 @@ function* compared(candidate: Candidate): Sliced<Compared> {
   return { ...candidate, differences: yield* candidate.attempt.differences(candidate.retimed.saved) }
 }
 
-/** The goals that had passed in the recording, and do not in this replay. */
-const lostGoals = ({ differences }: Compared): readonly string[] =>
-  differences.flatMap(({ subject, recorded }) => (recorded === "passed" ? (goalIn(subject) ?? []) : []))
+/** How many goals had passed in the recording, and do not in this replay. */
+const lostGoalCount = ({ differences }: Compared): number =>
+  differences.filter(({ recorded }) => recorded === "passed").length
 
-/**
- * No command shows that a goal is now met too late. Finding such a goal takes a replay to the saved moment, so a cluster
- * that was left running is not checked.
- */
-function hasGoalsToCheck(saved: Saved): boolean {
-  const idleTime = saved.now - (inputsOf(saved, saved.branch).at(-1)?.at ?? 0)
-  return Object.values(saved.outcomes?.state ?? {}).includes("passed") && idleTime <= idleMax
-}
+/** Goals carry the points, so they count before any other outcome. */
+const isBetter = (a: Compared, b: Compared): boolean =>
+  (lostGoalCount(a) - lostGoalCount(b) || a.differences.length - b.differences.length) < 0
+
+const isLesson = (saved: Saved): boolean =>
+  inputsOf(saved, saved.branch).some(({ body }) => body.type === "play/start" && isLessonScript(body.script))
 
 /** The attempts at one recording, which share what they have found out about its commits. */
 class Retiming {
@@ -111,11 +110,11 @@ class Retiming {
     this.#setup = openCluster(topology, { epochMicros: saved.epochMicros, shards: 1 }).setup
   }
 
-  /** Tries another policy unless `best` reproduces every outcome, and keeps it only if fewer outcomes then differ. */
-  *improve(best: Compared, policy: Policy): Sliced<Compared> {
+  /** Unless `best` reproduces every outcome, tries a change of its policy, and keeps that only if it helps. */
+  *improve(best: Compared, change: Partial<Policy>): Sliced<Compared> {
     if (best.differences.length === 0) return best
-    const next = yield* compared(yield* this.under(policy))
-    return next.differences.length < best.differences.length ? next : best
+    const next = yield* compared(yield* this.under({ ...best.policy, ...change }))
+    return isBetter(next, best) ? next : best
   }
 
   /** Replays under one policy, and again for as long as more of the quoted ids are found. */

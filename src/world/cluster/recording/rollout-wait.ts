@@ -7,7 +7,6 @@ import { micros, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { outcomeOf, userWorkloads } from "../outcomes.ts"
 import type { CommandReplay } from "./command-replay.ts"
-import type { TriedWait } from "./delays.ts"
 
 const waits: readonly Micros[] = [0, 1, 2, 4, 8, 16].map((count) => seconds(count))
 /** A command that takes longer, or that needs further input, is not tried again. */
@@ -22,6 +21,12 @@ function isRollingOut(workload: Json): boolean {
   return new Set(counts).size > 1
 }
 
+interface RolloutWait {
+  readonly wait: Micros
+  /** The time that its trials took. */
+  readonly simulated: number
+}
+
 /**
  * How much later than `at` a command must be entered to end as it was recorded. That is 0 unless a rollout is in
  * progress and waiting helps. No trial starts once they have taken `budget`. The replay stops just before `at`.
@@ -32,7 +37,7 @@ export function* rolloutWait(
   at: Micros,
   recorded: string,
   budget: number,
-): Sliced<TriedWait> {
+): Sliced<RolloutWait> {
   yield* replay.runTo(micros(at - 1))
   let simulated = 0
   for (const wait of userWorkloads(replay.kernel).some(isRollingOut) ? waits : []) {
