@@ -58,7 +58,7 @@ export const share = {
       "This cluster was recorded with a different version of Orrery and replays differently. {{subject}}: recorded {{recorded}}, now {{replayed}}.",
     sameOutcomes: "This cluster was recorded with a different version of Orrery. All recorded outcomes are the same.",
     sameOutcomesLater:
-      "This cluster was recorded with a different version of Orrery. Some commands now take longer, but all recorded outcomes are the same.",
+      "This cluster was recorded with a different version of Orrery. Some commands or goals now take longer, but all recorded outcomes are the same.",
     full: "Browser storage is full, so your latest changes are not saved. Save this cluster as a file from Share, or delete clusters you no longer need.",
     progressUnsaved:
       "Your progress could not be saved because browser storage is full or blocked. Download a backup to keep it.",

@@ -5,9 +5,13 @@ import { corrections, recordingNamed, timingDependent } from "./files.ts"
 
 export type NamedText = readonly [name: string, text: string]
 
-const mayDiffer = (name: string, subject: string): boolean =>
-  corrections.some((each) => each.recording === name && each.subject === subject) ||
-  timingDependent.some(({ recordings, subjects }) => recordings.includes(name) && subjects.includes(subject))
+const isCorrected = (name: string, subject: string): boolean =>
+  corrections.some((each) => each.recording === name && each.subject === subject)
+
+const listedSubjects = (name: string, timings: Timings): readonly string[] =>
+  timingDependent
+    .filter(({ recordings, engines }) => recordings.includes(name) && engines.includes(timings))
+    .flatMap(({ subjects }) => subjects)
 
 /** On an engine with these timings, each recording must have its outcomes, and each result its points without a flag. */
 export async function expectSameOutcomes(timings: Timings, recordings: readonly NamedText[]): Promise<void> {
@@ -21,13 +25,18 @@ export async function expectSameOutcomes(timings: Timings, recordings: readonly 
     const { points } = JSON.parse(text) as { readonly points?: number }
     const grade = [
       { subject: "Points", recorded: points, replayed: graded?.points },
-      { subject: "Warnings", recorded: "", replayed: graded?.warnings.join("; ") ?? "" },
+      { subject: "Status", recorded: "ok", replayed: graded?.status ?? "ok" },
     ]
-    return [...differences, ...grade]
-      .filter(({ subject, recorded, replayed }) => recorded !== replayed && !mayDiffer(name, subject))
-      .map((difference) => ({ name, ...difference }))
+    const found = [...differences, ...grade].filter(({ recorded, replayed }) => recorded !== replayed)
+    const listed = listedSubjects(name, timings)
+    const unlisted = found.filter(({ subject }) => !isCorrected(name, subject) && !listed.includes(subject))
+    const stale = listed.filter((subject) => !found.some((each) => each.subject === subject))
+    return [
+      ...unlisted.map((difference) => ({ name, ...difference })),
+      ...stale.map((subject) => ({ name, listedButNoLongerOccurs: subject })),
+    ]
   })
-  expect(problems).toEqual([])
+  expect(problems, 'see "Other timings" in README.md').toEqual([])
 }
 
 /** The same, for recordings of the corpus. */

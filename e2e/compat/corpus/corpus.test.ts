@@ -17,7 +17,7 @@ test("each correction names a recording and gives a reason", () => {
 
 test.each(timingDependent)("no goal or grade may depend on timing in $recordings", (listed) => {
   expect(recordings).toEqual(expect.arrayContaining([...listed.recordings]))
-  expect(listed.subjects.filter((subject) => /^(Goal|Points|Warnings|Cost)/.test(subject))).toEqual([])
+  expect(listed.subjects.filter((subject) => /^(Goal|Points|Status|Cost)/.test(subject))).toEqual([])
 })
 
 test("a different exit code, goal, score or identifier is reported", () => {

@@ -14,9 +14,11 @@ export interface Correction {
   readonly reason: string
 }
 
-/** Outcomes that no wait can restore, and that may therefore differ on an engine with other timings. */
+/** Outcomes that no wait can restore, and that therefore differ on engines with other timings. */
 export interface TimingDependent {
   readonly recordings: readonly string[]
+  /** Names in altered/timings.ts. */
+  readonly engines: readonly string[]
   readonly subjects: readonly string[]
   readonly reason: string
 }

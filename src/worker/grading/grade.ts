@@ -91,7 +91,9 @@ export function gradeRun(
   if (isUnexplained && hasOtherHistory(submitted.saved)) warnings.push(otherHistory)
   // A student who watches the replay of a finished run hands it in at an earlier time than its end.
   const rewoundBy = Math.max(0, (saved.branches.find(({ id }) => id === saved.branch)?.end ?? 0) - saved.now)
-  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > replayed.now + rewoundBy
+  // Waits can move the saved moment past a verdict that the student had not reached.
+  const handedInAt = Object.values(saved.outcomes?.state ?? {}).includes("undecided") ? now : replayed.now
+  const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > handedInAt + rewoundBy
   const differences = isComparable ? replayed.differences : (seen?.differences ?? [])
   const { sitting } = saved
   if (sitting && sitting.pauses > 0 && !allowsPausing(scenario.script))

@@ -41,6 +41,18 @@ test("a result that was saved at its verdict gets no flag or note when the verdi
   expect(notesOf(graded)).toEqual([])
 })
 
+test("a result that was saved before its verdict stays unfinished when its waits pass that verdict", async () => {
+  const result = takeExam(scenario, "Student 1", (cluster) => {
+    cluster.command("sleep 1; touch done", { shell: "a" })
+    cluster.command("cat done", { shell: "a" })
+    cluster.run(seconds(12))
+  })
+  const outcomes = { actions: { 2: "exit code 0", 3: "exit code 0" }, state: { "Goal created": "undecided" } }
+  const text = JSON.stringify({ ...result, recording: { ...result.recording, engine: "another", outcomes } })
+  const graded = await grade(scenario, { file: "result.json", text: text.replace("sleep 1", "sleep 12") })
+  expect(graded).toMatchObject({ points: 0, isUnfinished: true })
+})
+
 test("a result of this engine is replayed at its recorded times", async () => {
   expect(await gradeSlower(6, dependent)).toMatchObject({ status: "flagged", points: 0 })
 })

@@ -14,7 +14,7 @@ import { replayFile, type Replayed } from "../replay.ts"
 
 export interface AlteredReplay extends Replayed {
   /** The grade of a result file, against the scenario in it. */
-  readonly graded: Pick<GradedRun, "points" | "warnings"> | undefined
+  readonly graded: Pick<GradedRun, "points" | "status"> | undefined
 }
 
 /** A result has only its student's seed, which is derived from that of the scenario. */
@@ -29,8 +29,8 @@ async function gradeOf(text: string): Promise<AlteredReplay["graded"]> {
   assert(start && !("error" in topology), "a result has a scenario")
   const { student } = read.value.claims
   const seed = scenarioSeeds.find((each) => studentSeed(student, each) === start.body.seed) ?? 1
-  const { points, warnings } = gradeRun({ name: "", seed, topology, script: start.body.script }, undefined, read.value)
-  return { points, warnings }
+  const { points, status } = gradeRun({ name: "", seed, topology, script: start.body.script }, undefined, read.value)
+  return { points, status }
 }
 
 provideQuickJs(readQuickJs)

@@ -1,6 +1,6 @@
 import { assert } from "../../../core/base/assert.ts"
 import type { Sliced } from "../../../core/base/slices.ts"
-import { micros, millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
+import { micros, millis, minutes, plus, type Micros } from "../../../core/base/time.ts"
 import type { CommitTime } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
@@ -21,7 +21,6 @@ const waitMax = minutes(2)
 const totalWaitMax = minutes(30)
 /** How long after a branch's last input its commits are awaited. No input can quote a later one. */
 const commitWaitMax = minutes(10)
-const pauseLength = seconds(4)
 
 /** What an input waits for. */
 export interface Policy {
@@ -30,8 +29,8 @@ export interface Policy {
   readonly setup?: true
   /** Whether a command also waits for a rollout, if it would otherwise end differently. */
   readonly rollouts?: true
-  /** Adds a few seconds before a lesson's first action and each of its marks, or before every action. */
-  readonly pauses?: "steps" | "actions"
+  /** The time that each step of a lesson gains, before its mark. So does the lesson's setup. */
+  readonly pause?: Micros
 }
 
 /** How far the replay of a branch has come. */
@@ -83,16 +82,6 @@ export class Attempt {
     return compareDecided(commands, this.#beforeSaving.replay.kernel, inputsOf(this.#saved, branch)).length > 0
   }
 
-  /** Whether the first action came before the scenario's clock had started. Call it after `differences`. */
-  get hasActionInSetup(): boolean {
-    assert(this.#beforeSaving, "the attempt has run")
-    const { replay, delays } = this.#beforeSaving
-    const inputs = inputsOf(this.#saved, this.#saved.branch)
-    const first = inputs[inputs.findLastIndex(({ body }) => body.type === "play/start") + 1]
-    const startedAt = replay.runState && (replay.runState.startedAt ?? Infinity)
-    return first !== undefined && startedAt !== undefined && delayedInputTime(first, delays) < startedAt
-  }
-
   /** The recorded outcomes that differ with the delays of `run`. */
   *differences(retimed: Saved): Sliced<readonly OutcomeDifference[]> {
     if (!retimed.outcomes) return []
@@ -134,6 +123,7 @@ export class Attempt {
     const { now } = this.#saved
     const due = delayedTime(now, delays)
     const forCommands = yield* this.#extraTime(replay, due, (command) => waits.beforeSaving(command))
+    // No input may move for a goal. Under a corrected check, that could earn points that the student had not.
     const goals = this.#policy.commands.length > 0 && !this.#firstAfterSaving ? goalsToAwait(this.#saved) : []
     const by = plus(forCommands, yield* goalWait(replay, plus(due, forCommands), goals))
     if (by > 0) delays.push({ from: now, firstInput: this.#firstAfterSaving?.number ?? Infinity, by })
@@ -161,15 +151,12 @@ export class Attempt {
   }
 
   #pauseBefore({ inputs }: SavedBranch, input: Input): Micros {
-    const { pauses } = this.#policy
-    if (!pauses || pauseLength > this.#waitLeft) return micros(0)
-    const before = inputs[inputs.indexOf(input) - 1]
-    const isStep = before?.body.type === "play/start" || input.body.type === "play/mark"
-    // A button can send several inputs at once.
-    const isAction = before !== undefined && before.at < input.at
-    if (!isStep && !(pauses === "actions" && isAction)) return micros(0)
-    this.#waitLeft -= pauseLength
-    return pauseLength
+    const { pause = micros(0) } = this.#policy
+    if (pause === 0 || pause > this.#waitLeft) return micros(0)
+    const isFirstAction = inputs[inputs.indexOf(input) - 1]?.body.type === "play/start"
+    if (!isFirstAction && input.body.type !== "play/mark") return micros(0)
+    this.#waitLeft -= pause
+    return pause
   }
 
   /** How long after `due` the scenario's setup and past are over. */

@@ -3,7 +3,7 @@
 import type { Sliced } from "../../../core/base/slices.ts"
 import { micros, millis, minutes, plus, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
-import type { GoalState } from "../../scenarios/goals.ts"
+import { initialGoalState, isDecided, type GoalState } from "../../scenarios/goals.ts"
 import { goalIn } from "../outcomes.ts"
 import { inputsOf } from "./branch-inputs.ts"
 import type { CommandReplay } from "./command-replay.ts"
@@ -25,17 +25,20 @@ export function goalsToAwait(saved: Saved): readonly string[] {
 
 /** How long after `due` the last of these goals passes. One that does not pass soon adds no time. */
 export function* goalWait(replay: CommandReplay, due: Micros, goals: readonly string[]): Sliced<Micros> {
-  const count = ({ runState }: CommandReplay, state: GoalState["state"]): number =>
-    goals.filter((name) => runState?.goals.get(name)?.state === state).length
+  const statesIn = ({ runState }: CommandReplay): readonly GoalState[] =>
+    goals.map((name) => runState?.goals.get(name) ?? initialGoalState)
+  const isUndecided = (each: CommandReplay): boolean => !statesIn(each).every(isDecided)
+  const passedIn = (each: CommandReplay): number => statesIn(each).filter(({ state }) => state === "passed").length
+
   let wait = micros(0)
-  if (goals.length > 0) yield* replay.runTo(due)
-  if (count(replay, "open") === 0) return wait
+  yield* replay.runTo(due, () => isUndecided(replay))
+  if (!isUndecided(replay)) return wait
 
   const ahead = replay.fork()
-  while (count(ahead, "open") > 0 && ahead.now - due < waitMax) {
-    const passed = count(ahead, "passed")
+  while (isUndecided(ahead) && ahead.now - due < waitMax) {
+    const passed = passedIn(ahead)
     yield* ahead.runTo(plus(ahead.now, pollInterval))
-    if (count(ahead, "passed") > passed) wait = micros(ahead.now - due)
+    if (passedIn(ahead) > passed) wait = micros(ahead.now - due)
   }
   return wait
 }

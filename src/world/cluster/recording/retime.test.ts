@@ -173,6 +173,7 @@ describe("a goal that now takes longer", () => {
   const lesson = { lesson: "test", marks: ["next"], ...takes("11s") }
   const passed = { state: { "Goal made": "passed" } }
   const create: Action = [21, line("kubectl create configmap a")]
+  const mark: Action = [30, { type: "play/mark", name: "next" }]
   const remove: Action = [30, line("kubectl delete configmap a")]
 
   test("delays the saved moment, by up to 30 seconds", () => {
@@ -187,17 +188,18 @@ describe("a goal that now takes longer", () => {
     expect(timesOfRun({ goals }, [create], 30, { state })).toEqual([21, 34])
   })
 
+  test("delays the saved moment although it has not opened yet", () => {
+    const timeline = [{ name: "cue", at: "12s", do: { kubectl: "version" } }]
+    const goals = [{ ...takes("2s").goals[0], since: "cue" }]
+    expect(timesOfRun({ timeline, goals }, [create], 30, passed)).toEqual([21, 34])
+  })
+
   test("delays the next step of a lesson", () => {
     const look: Action = [23, line("kubectl get configmap a")]
-    const mark: Action = [30, { type: "play/mark", name: "next" }]
     expect(timesOfRun(lesson, [create, look, mark, remove], 40, passed)).toEqual([25, 27, 38, 38, 48])
   })
 
-  test("delays every action of a lesson if that step has no mark", () => {
-    expect(timesOfRun(lesson, [create, remove], 40, passed)).toEqual([25, 38, 48])
-  })
-
-  test("delays no action in a scenario, whose rules may have been corrected", () => {
+  test("delays no other action", () => {
     expect(timesOfRun(takes("11s"), [create, remove], 40, passed)).toEqual([21, 30, 40])
   })
 
@@ -206,11 +208,11 @@ describe("a goal that now takes longer", () => {
   })
 
   test("delays nothing in a cluster that was left running", () => {
-    expect(timesOfRun(lesson, [create, remove], 700, passed)).toEqual([21, 30, 700])
+    expect(timesOfRun(lesson, [create, mark, remove], 700, passed)).toEqual([21, 30, 30, 700])
   })
 })
 
-test("the first action waits for a setup that now takes longer, but only if an outcome depends on it", () => {
+test("the first action waits for a setup that now takes longer, but only if a command depends on it", () => {
   // This cluster starts no Pods, so the setup waits a minute for the Deployment.
   const labels = { app: "web" }
   const template = { metadata: { labels }, spec: { containers: [{ name: "web", image: "nginx" }] } }
@@ -223,6 +225,14 @@ test("the first action waits for a setup that now takes longer, but only if an o
   const needsSetup = line("sleep 1; kubectl get configmap a")
   expect(timesOfRun(script, [[25, needsSetup]], 30, succeeded(2).outcomes)).toEqual([80, 85])
   expect(timesOfRun(script, [[25, line("true")]], 30, succeeded(2).outcomes)).toEqual([25, 30])
+
+  // Waiting would move this action past the deadline of a check that it fails.
+  const goals = [{ name: "kept", mode: "Always", within: "20s", expect: "!exists('ConfigMap', 'b')" }]
+  const actions: Action[] = [
+    [25, line("true")],
+    [90, line("kubectl create configmap b")],
+  ]
+  expect(timesOfRun({ ...script, goals }, actions, 110, { state: { "Goal kept": "passed" } })).toEqual([25, 90, 110])
 })
 
 const withGit = { topology: { profile: 4, nodes: 1 } }

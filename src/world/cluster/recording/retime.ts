@@ -4,10 +4,10 @@
 import { assert } from "../../../core/base/assert.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { runSlices, type Sliced } from "../../../core/base/slices.ts"
+import { seconds } from "../../../core/base/time.ts"
 import { commitsField } from "../../../core/sim/commit-times.ts"
 import type { Setup } from "../../../core/sim/kernel-api.ts"
 import type { Saved } from "../../../core/sim/recording.ts"
-import { isLessonScript } from "../../scenarios/script/written.ts"
 import { engineId, openCluster } from "../cluster.ts"
 import type { OutcomeDifference } from "../outcomes.ts"
 import { readTopology } from "../topology.ts"
@@ -23,8 +23,7 @@ const firstPolicy: readonly Waited[] = ["yes", "probably"]
 /** Each is tried only if those before it do not reproduce the recorded outcomes. */
 const otherPolicies: readonly (readonly Waited[])[] = [["yes", "probably", "maybe"], ["yes"]]
 
-/** A learner goes on as soon as a goal is met, which no command shows. A step need not begin with a mark. */
-const pausePolicies = ["steps", "actions"] as const
+const stepPause = seconds(4)
 
 /** A command whose id was corrected can make a commit that a later one quotes. Each such step may take a replay. */
 const replaysMax = 12
@@ -55,16 +54,15 @@ export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced
   const retiming = new Retiming(saved, applied)
   const first = yield* retiming.under({ commands: firstPolicy })
   const { hasOverlap, hasOtherOutcome } = first.attempt
-  const hasGoals = goalsToAwait(saved).length > 0
-  if (!hasOverlap && !hasOtherOutcome && !hasGoals) return first.retimed
+  const hasSteps = isLessonToCheck(saved)
+  if (!hasOverlap && !hasOtherOutcome && !hasSteps) return first.retimed
 
   let best = yield* compared(first)
   if (hasOverlap) for (const commands of otherPolicies) best = yield* retiming.improve(best, { commands })
   if (best.attempt.hasOtherOutcome) best = yield* retiming.improve(best, { rollouts: true })
-  if (best.attempt.hasActionInSetup) best = yield* retiming.improve(best, { setup: true })
-  // Pauses can change generated names, so only a lesson's lost goal is worth them.
-  for (const pauses of hasGoals && isLesson(saved) ? pausePolicies : [])
-    if (lostGoalCount(best) > 0) best = yield* retiming.improve(best, { pauses })
+  if (best.attempt.hasOtherOutcome) best = yield* retiming.improve(best, { setup: true })
+  // Pauses can change generated names, so only a lost goal is worth them.
+  if (hasSteps && lostGoalCount(best) > 0) best = yield* retiming.improve(best, { pause: stepPause })
   return best.retimed
 }
 
@@ -91,8 +89,9 @@ const lostGoalCount = ({ differences }: Compared): number =>
 const isBetter = (a: Compared, b: Compared): boolean =>
   (lostGoalCount(a) - lostGoalCount(b) || a.differences.length - b.differences.length) < 0
 
-const isLesson = (saved: Saved): boolean =>
-  inputsOf(saved, saved.branch).some(({ body }) => body.type === "play/start" && isLessonScript(body.script))
+/** A learner may go on to the next step as soon as a goal is met, which no command shows. */
+const isLessonToCheck = (saved: Saved): boolean =>
+  inputsOf(saved, saved.branch).some(({ body }) => body.type === "play/mark") && goalsToAwait(saved).length > 0
 
 /** The attempts at one recording, which share what they have found out about its commits. */
 class Retiming {
