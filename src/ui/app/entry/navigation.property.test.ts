@@ -102,6 +102,13 @@ const action = fc.record({
   delay: fc.constantFrom("none", "storage", "download", "replay", "one answer", "two answers", "everything"),
 })
 
+/** The refusal of the second link repeats the request for the first, whose cluster has gained a command. */
+const commandBetweenLinks = [
+  { type: "link", which: 0, delay: "storage" },
+  { type: "cut link", which: 0, delay: "two answers" },
+  { type: "command", which: 0, delay: "replay" },
+] as const
+
 /** What the user has asked for last. Whatever it leaves out may be anything. */
 interface Expected {
   readonly origin?: string
@@ -202,5 +209,5 @@ test("no cluster is saved under another's ID, no command is lost, and the last r
     }
     await settleAndCheck()
   })
-  await fc.assert(property, { numRuns: caseCount(500, 25), unbiased: true })
+  await fc.assert(property, { numRuns: caseCount(500, 25), unbiased: true, examples: [[[...commandBetweenLinks]]] })
 })

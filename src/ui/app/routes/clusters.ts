@@ -85,12 +85,25 @@ export async function routeSavedCluster(
   return previous
 }
 
+const requestedRecordings = new WeakSet<DestinationOf<"recording">>()
+
 /** The previous screen stays until the engine has accepted the recording, so that a bad one disturbs nothing. */
 export async function routeRecording(
-  { id, source, title }: DestinationOf<"recording">,
+  recording: DestinationOf<"recording">,
   { signal, show, openPrevious }: RouteContext,
 ): Promise<SettledScreen> {
+  const { id, source, title } = recording
+  const openedScreen = (): SettledScreen => {
+    // The link leaves the address now, so a reload needs the cluster in storage.
+    void saveUnlessFailed()
+    return title === undefined ? clusterScreen() : clusterScreen("sandbox", title)
+  }
   if (hidesCluster(currentScreen())) show(openingSandbox())
+  // A later request that fails repeats this one. Replaying the source again would erase what the user has done since.
+  const isRepeated = id !== "" && requestedRecordings.has(recording)
+  requestedRecordings.add(recording)
+  if (isRepeated && (await openSavedCluster(id, signal)) === "open") return openedScreen()
+
   const own = currentCluster.getState().id || (await clustersToContinue())[0]?.id
   const wayBack = source.type === "link" && own !== undefined && own !== id && { back: own }
   const outcome = await openSource(source, { id, activity: sandboxActivity }, signal, {
@@ -108,7 +121,5 @@ export async function routeRecording(
     return previous
   }
   if (source.type === "link") showNotice({ say: "linked", values: {}, ...wayBack })
-  // The link leaves the address now, so a reload needs the cluster in storage.
-  void saveUnlessFailed()
-  return title === undefined ? clusterScreen() : clusterScreen("sandbox", title)
+  return openedScreen()
 }
