@@ -352,6 +352,33 @@ describe("opening", () => {
     expect([await page.clusterStore.backups(), browser.location.hash]).toEqual([[], ""])
   })
 
+  test("a link that a bad file interrupts is replayed once, and still applies its view", async () => {
+    const page = await loadPage()
+    browser.history.enterFragment("#link")
+    await pass()
+    const id = page.engine.openingId
+    await page.openFile("bad")
+    await page.respond({ ...booted, id }, refused, { ...opened, id, view: { selection: "Pod/a" } })
+    expect(page.sent("open")).toMatchObject(["link", "file"].map((type) => ({ from: { type } })))
+    expect(page.settings.getState().selection).toBe("Pod/a")
+    expect(page.state()).toMatchObject({ pending: undefined, notice: { say: "unreadable" } })
+  })
+
+  test("an interrupted link is not replayed over its cluster when another tab has that open", async () => {
+    const page = await loadPage()
+    const link = page.recordingFrom({ type: "link", link: "#link" })
+    await page.go(link)
+    const id = page.engine.openingId
+    await page.openFile("bad")
+    await page.respond({ ...refused, id })
+    await page.refuseSaves()
+    browser.locks.add(`orrery/${link.id}`)
+    await page.respond(refused)
+    await pass(5_000)
+    expect(page.sent("open")).toHaveLength(2)
+    expect(page.state().screen).toMatchObject({ type: "other-tab", cluster: link.id })
+  })
+
   test("an address whose fragment is no link falls back to its query", async () => {
     browser.history.replaceState(null, "", "?page=builder#top")
     const page = await loadPage(savedCluster("a"))

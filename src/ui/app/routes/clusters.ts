@@ -4,24 +4,19 @@ import { folderOf } from "../../learning/lesson/runner/load-lesson.ts"
 import { lessonWithCluster } from "../../learning/course/progress.ts"
 import { refuse, world } from "../../cluster/engine/world.ts"
 import { currentScreen, type RouteContext } from "../../navigation/navigate.ts"
-import { hidesCluster, inOtherTab, type Screen, type SettledScreen } from "../../navigation/screen.ts"
+import { inOtherTab, type Screen, type SettledScreen } from "../../navigation/screen.ts"
 import { errorText } from "../../platform/error-text.ts"
 import { isLessonActivity } from "../../cluster/saving/activity.ts"
-import { clustersToContinue, openSandboxCluster } from "../../cluster/opening/choose-cluster.ts"
+import { openSandboxCluster } from "../../cluster/opening/choose-cluster.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
-import { activityIn, hasBasicFields, sandboxActivity } from "../../cluster/saving/cluster-store.ts"
+import { activityIn, hasBasicFields } from "../../cluster/saving/cluster-store.ts"
 import { currentCluster, isRunningCluster } from "../../cluster/saving/current-cluster.ts"
 import { isSandboxCluster, scenarioIn } from "../../cluster/saving/label.ts"
-import { showNotice } from "../../cluster/saving/notices.ts"
-import { clusterSettles, createCluster, openSavedCluster, openSource } from "../../cluster/opening/open-cluster.ts"
-import { replayNotice } from "../../cluster/opening/replay-notice.ts"
-import { saveUnlessFailed } from "../../cluster/saving/save.ts"
-import { applySharedView } from "../../cluster/sharing/shared-view.ts"
+import { clusterSettles, createCluster, openSavedCluster } from "../../cluster/opening/open-cluster.ts"
 import { showTab } from "../../view-state/settings.ts"
 import { courseHome, type DestinationOf } from "../../navigation/destination.ts"
-import { showRecordedManifest } from "../../tools/editor/recorded-manifest.ts"
 
-const openingSandbox = (): Screen => ({ type: "sandbox", status: "opening" })
+export const openingSandbox = (): Screen => ({ type: "sandbox", status: "opening" })
 
 /** The screen of the current cluster. An exam is always shown as one, whatever is `preferred`. */
 export function clusterScreen(preferred?: "sandbox" | "scenario", title?: string): SettledScreen {
@@ -83,43 +78,4 @@ export async function routeSavedCluster(
   const previous = await openPrevious()
   if (outcome === "missing") refuse({ message: translateMessage("share>deleted") })
   return previous
-}
-
-const requestedRecordings = new WeakSet<DestinationOf<"recording">>()
-
-/** The previous screen stays until the engine has accepted the recording, so that a bad one disturbs nothing. */
-export async function routeRecording(
-  recording: DestinationOf<"recording">,
-  { signal, show, openPrevious }: RouteContext,
-): Promise<SettledScreen> {
-  const { id, source, title } = recording
-  const openedScreen = (): SettledScreen => {
-    // The link leaves the address now, so a reload needs the cluster in storage.
-    void saveUnlessFailed()
-    return title === undefined ? clusterScreen() : clusterScreen("sandbox", title)
-  }
-  if (hidesCluster(currentScreen())) show(openingSandbox())
-  // A later request that fails repeats this one. Replaying the source again would erase what the user has done since.
-  const isRepeated = id !== "" && requestedRecordings.has(recording)
-  requestedRecordings.add(recording)
-  if (isRepeated && (await openSavedCluster(id, signal)) === "open") return openedScreen()
-
-  const own = currentCluster.getState().id || (await clustersToContinue())[0]?.id
-  const wayBack = source.type === "link" && own !== undefined && own !== id && { back: own }
-  const outcome = await openSource(source, { id, activity: sandboxActivity }, signal, {
-    onReplayed(response) {
-      if (signal.aborted) return
-      applySharedView(response.view)
-      if (title === undefined && clusterScreen().type === "sandbox") void showRecordedManifest(signal)
-      const isOtherEngine = response.engine !== world.getState().booted?.engine
-      if (isOtherEngine || response.differences?.length) showNotice({ ...replayNotice(response), ...wayBack })
-    },
-  })
-  if (outcome.type === "refused") {
-    const previous = await openPrevious()
-    showNotice({ say: "unreadable", values: { message: outcome.message } })
-    return previous
-  }
-  if (source.type === "link") showNotice({ say: "linked", values: {}, ...wayBack })
-  return openedScreen()
 }

@@ -9,9 +9,10 @@ import { ensureCluster, openSandboxCluster } from "../../cluster/opening/choose-
 import { isRunningCluster } from "../../cluster/saving/current-cluster.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { showTab } from "../../view-state/settings.ts"
-import { routeCurrentRun, routeNewCluster, routeRecording, routeSandbox, routeSavedCluster } from "./clusters.ts"
+import { routeCurrentRun, routeNewCluster, routeSandbox, routeSavedCluster } from "./clusters.ts"
 import { courseStart, lastVisit } from "./last-visit.ts"
 import { routeHandOver, routeTakeOver } from "./other-tabs.ts"
+import { routeRecording } from "./recording.ts"
 
 async function open(destination: Destination, context: RouteContext): Promise<SettledScreen> {
   const { signal, show, redirect } = context
