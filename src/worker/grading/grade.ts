@@ -92,7 +92,8 @@ export function gradeRun(
   // A student who watches the replay of a finished run hands it in at an earlier time than its end.
   const rewoundBy = Math.max(0, (saved.branches.find(({ id }) => id === saved.branch)?.end ?? 0) - saved.now)
   // Waits can move the saved moment past a verdict that the student had not reached.
-  const handedInAt = Object.values(saved.outcomes?.state ?? {}).includes("undecided") ? now : replayed.now
+  const wasUndecided = rewoundBy === 0 && Object.values(saved.outcomes?.state ?? {}).includes("undecided")
+  const handedInAt = wasUndecided ? now : replayed.now
   const isUnfinished = seen ? seen.isUnfinished : isAsRecorded && (final.endedAt ?? Infinity) > handedInAt + rewoundBy
   const differences = isComparable ? replayed.differences : (seen?.differences ?? [])
   const { sitting } = saved

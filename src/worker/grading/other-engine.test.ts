@@ -53,6 +53,22 @@ test("a result that was saved before its verdict stays unfinished when its waits
   expect(graded).toMatchObject({ points: 0, isUnfinished: true })
 })
 
+test("a finished result that was rewound before it was saved stays finished when a command is slower", async () => {
+  let now = 0
+  const result = takeExam(scenario, "Student 1", (cluster) => {
+    cluster.command("sleep 1; touch done", { shell: "a" })
+    cluster.command(dependent, { shell: "a" })
+    now = cluster.now + seconds(1)
+    cluster.runUntil(() => cluster.hasEnded, seconds(20))
+    cluster.run(seconds(1))
+  })
+  const outcomes = { actions: { 2: "exit code 0", 3: "exit code 0" }, state: { "Goal created": "undecided" } }
+  const text = JSON.stringify({ ...result, recording: { ...result.recording, now, engine: "another", outcomes } })
+  const graded = await grade(scenario, { file: "result.json", text: text.replace("sleep 1", "sleep 6") })
+  expect(graded).toMatchObject({ points: 5 })
+  expect(graded).not.toHaveProperty("isUnfinished")
+})
+
 test("a result of this engine is replayed at its recorded times", async () => {
   expect(await gradeSlower(6, dependent)).toMatchObject({ status: "flagged", points: 0 })
 })
