@@ -29,7 +29,7 @@ export interface Policy {
   readonly setup?: true
   /** Whether a command also waits for a rollout, if it would otherwise end differently. */
   readonly rollouts?: true
-  /** The time that each step of a lesson gains, before its mark. So does the lesson's setup. */
+  /** A pause before a lesson's first action and before each mark. */
   readonly pause?: Micros
 }
 
@@ -74,12 +74,12 @@ export class Attempt {
     return Object.values(delays).flat().length > 0 ? delays : undefined
   }
 
-  /** Whether a command ended differently from its recorded outcome. */
-  get hasOtherOutcome(): boolean {
+  /** How many commands ended differently from their recorded outcomes. */
+  get changedCommandCount(): number {
     assert(this.#beforeSaving, "the attempt has run")
     const { outcomes, branch } = this.#saved
     const commands = { actions: outcomes?.actions ?? {}, state: {} }
-    return compareDecided(commands, this.#beforeSaving.replay.kernel, inputsOf(this.#saved, branch)).length > 0
+    return compareDecided(commands, this.#beforeSaving.replay.kernel, inputsOf(this.#saved, branch)).length
   }
 
   /** The recorded outcomes that differ with the delays of `run`. */
@@ -123,7 +123,8 @@ export class Attempt {
     const { now } = this.#saved
     const due = delayedTime(now, delays)
     const forCommands = yield* this.#extraTime(replay, due, (command) => waits.beforeSaving(command))
-    // No input may move for a goal. Under a corrected check, that could earn points that the student had not.
+    // Apart from a lesson's pauses, no input moves for a goal. Under a corrected check, that could give points that the
+    // student had not earned.
     const goals = this.#policy.commands.length > 0 && !this.#firstAfterSaving ? goalsToAwait(this.#saved) : []
     const by = plus(forCommands, yield* goalWait(replay, plus(due, forCommands), goals))
     if (by > 0) delays.push({ from: now, firstInput: this.#firstAfterSaving?.number ?? Infinity, by })

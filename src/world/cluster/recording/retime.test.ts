@@ -228,11 +228,14 @@ test("the first action waits for a setup that now takes longer, but only if a co
 
   // Waiting would move this action past the deadline of a check that it fails.
   const goals = [{ name: "kept", mode: "Always", within: "20s", expect: "!exists('ConfigMap', 'b')" }]
-  const actions: Action[] = [
-    [25, line("true")],
-    [90, line("kubectl create configmap b")],
-  ]
-  expect(timesOfRun({ ...script, goals }, actions, 110, { state: { "Goal kept": "passed" } })).toEqual([25, 90, 110])
+  const outcomes = { ...succeeded(2, 3).outcomes, state: { "Goal kept": "passed" } }
+  for (const first of ["true", "false"]) {
+    const actions: Action[] = [
+      [25, line(first)],
+      [90, line("kubectl create configmap b")],
+    ]
+    expect(timesOfRun({ ...script, goals }, actions, 110, outcomes)).toEqual([25, 90, 110])
+  }
 })
 
 const withGit = { topology: { profile: 4, nodes: 1 } }

@@ -53,16 +53,16 @@ export function* findTimes(saved: Saved, applied: readonly Delay[] = []): Sliced
   if (saved.engine === engineId) return { saved, delays: undefined }
   const retiming = new Retiming(saved, applied)
   const first = yield* retiming.under({ commands: firstPolicy })
-  const { hasOverlap, hasOtherOutcome } = first.attempt
-  const hasSteps = isLessonToCheck(saved)
-  if (!hasOverlap && !hasOtherOutcome && !hasSteps) return first.retimed
+  const { hasOverlap, changedCommandCount } = first.attempt
+  const mayNeedPauses = hasMarksAndPassedGoals(saved)
+  if (!hasOverlap && changedCommandCount === 0 && !mayNeedPauses) return first.retimed
 
   let best = yield* compared(first)
   if (hasOverlap) for (const commands of otherPolicies) best = yield* retiming.improve(best, { commands })
-  if (best.attempt.hasOtherOutcome) best = yield* retiming.improve(best, { rollouts: true })
-  if (best.attempt.hasOtherOutcome) best = yield* retiming.improve(best, { setup: true })
+  best = yield* retiming.restoreCommands(best, { rollouts: true })
+  best = yield* retiming.restoreCommands(best, { setup: true })
   // Pauses can change generated names, so only a lost goal is worth them.
-  if (hasSteps && lostGoalCount(best) > 0) best = yield* retiming.improve(best, { pause: stepPause })
+  if (mayNeedPauses && lostGoalCount(best) > 0) best = yield* retiming.improve(best, { pause: stepPause })
   return best.retimed
 }
 
@@ -90,7 +90,7 @@ const isBetter = (a: Compared, b: Compared): boolean =>
   (lostGoalCount(a) - lostGoalCount(b) || a.differences.length - b.differences.length) < 0
 
 /** A learner may go on to the next step as soon as a goal is met, which no command shows. */
-const isLessonToCheck = (saved: Saved): boolean =>
+const hasMarksAndPassedGoals = (saved: Saved): boolean =>
   inputsOf(saved, saved.branch).some(({ body }) => body.type === "play/mark") && goalsToAwait(saved).length > 0
 
 /** The attempts at one recording, which share what they have found out about its commits. */
@@ -114,6 +114,14 @@ class Retiming {
     if (best.differences.length === 0) return best
     const next = yield* compared(yield* this.under({ ...best.policy, ...change }))
     return isBetter(next, best) ? next : best
+  }
+
+  /** Like `improve`, but a command must regain its outcome. A goal alone may have been lost to a corrected check. */
+  *restoreCommands(best: Compared, change: Partial<Policy>): Sliced<Compared> {
+    const { changedCommandCount } = best.attempt
+    if (changedCommandCount === 0) return best
+    const next = yield* this.improve(best, change)
+    return next.attempt.changedCommandCount < changedCommandCount ? next : best
   }
 
   /** Replays under one policy, and again for as long as more of the quoted ids are found. */
