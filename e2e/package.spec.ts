@@ -76,6 +76,7 @@ test("a program and a result of 0.2.0 work with the installed package @long", ()
 for (const [version, commit] of [
   ["0.3.0", "709eb452"],
   ["0.4.0", "03a42e12"],
+  ["0.5.0", "dbe7d2bd"],
 ])
   test(`a program of ${version} works with the installed package`, () => {
     cpSync(`e2e/compat/${commit}/library/program.mjs`, join(project, `${commit}.mjs`))

@@ -1,5 +1,8 @@
+import { readFileSync } from "node:fs"
+import { parse } from "csv-parse/sync"
 import { expect, onTestFinished, vi } from "vitest"
 import type { Command } from "../../src/cli/command.ts"
+import type { ClusterHistory } from "../../src/world/history/contract.ts"
 
 /** Runs a command of the CLI in this process, and returns its exit code and standard output. */
 export async function run(command: Command, ...words: string[]): Promise<{ code: number; output: string }> {
@@ -31,6 +34,17 @@ export function expectFields({ code, output }: { code: number; output: string },
   expect(code).toBe(0)
 }
 
+const lastStates = ({ lanes }: ClusterHistory): unknown => lanes.map(({ key, spans }) => [key, spans.at(-1)?.state])
+
+/** A correction can change how many spans and requests a history has, so lists are compared as if of one item. */
+const shapeOf = (value: unknown): ReadonlySet<string> =>
+  new Set(fieldsOf(value).map((field) => field.replaceAll(/\.\d+/g, "[]").replace(/: ".*"$/, ": string")))
+
+export function expectHistory(history: ClusterHistory, expected: ClusterHistory): void {
+  expect([...shapeOf(history)]).toEqual(expect.arrayContaining([...shapeOf(expected)]))
+  expect(lastStates(history)).toEqual(lastStates(expected))
+}
+
 /** Collects what commands print on standard error until the test ends. */
 export function captureErrors(): readonly string[] {
   const lines: string[] = []
@@ -46,3 +60,6 @@ export function firstRowOf(csv: string): Record<string, string | undefined> {
   const [header = [], cells = []] = csv.split(/\r?\n/).map((line) => line.split(commaOutsideQuotes))
   return Object.fromEntries(header.map((column, index) => [column, cells[index]]))
 }
+
+export const cellsOf = (path: string, delimiter: string): string[][] =>
+  parse(readFileSync(path), { bom: true, delimiter })

@@ -30,6 +30,12 @@ export async function openUnchanged(source: Source): Promise<FakePage> {
   return page
 }
 
+/** Opens one branch of a recording. Its stored hash and outcomes are those of the branch that was shown. */
+export function openBranch(recording: string, branch: number): Promise<FakePage> {
+  const { hash: _hash, outcomes: _outcomes, ...saved } = JSON.parse(recording)
+  return openUnchanged({ type: "saved", saved: { ...saved, branch } })
+}
+
 export async function expectValues(page: FakePage, expected: Readonly<Record<string, unknown>>): Promise<void> {
   const values: Record<string, unknown> = {}
   for (const expression of Object.keys(expected)) values[expression] = await evaluate(page, expression)

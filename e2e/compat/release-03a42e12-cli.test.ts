@@ -2,15 +2,13 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { parse } from "csv-parse/sync"
 import { afterAll, expect, test } from "vitest"
 import { buildCommand } from "../../src/cli/commands/build.ts"
 import { courseCommand } from "../../src/cli/commands/course.ts"
 import { experimentCommand } from "../../src/cli/commands/experiment.ts"
 import { gradeCommand } from "../../src/cli/commands/grade.ts"
 import { scenarioCommand } from "../../src/cli/commands/scenario.ts"
-import type { ClusterHistory } from "../../src/world/history/contract.ts"
-import { expectFields, fieldsOf, firstRowOf, run } from "./cli-output.ts"
+import { cellsOf, expectFields, expectHistory, firstRowOf, run } from "./cli-output.ts"
 import { fixture, fixturePath } from "./release-03a42e12.ts"
 
 const out = mkdtempSync(join(tmpdir(), "orrery-compat-"))
@@ -20,17 +18,6 @@ const course = fixturePath("course")
 const handIn = fixturePath("results/student.hand-in.json")
 const period = join(course, "10-probe/period.yaml")
 const released = (file: string) => JSON.parse(fixture(`cli/${file}`))
-
-const lastStates = ({ lanes }: ClusterHistory) => lanes.map(({ key, spans }) => [key, spans.at(-1)?.state])
-
-/** A correction can change how many spans and requests a history has, so lists are compared as if of one item. */
-const shapeOf = (value: unknown) =>
-  new Set(fieldsOf(value).map((field) => field.replaceAll(/\.\d+/g, "[]").replace(/: ".*"$/, ": string")))
-
-function expectHistory(history: ClusterHistory, expected: ClusterHistory): void {
-  expect([...shapeOf(history)]).toEqual(expect.arrayContaining([...shapeOf(expected)]))
-  expect(lastStates(history)).toEqual(lastStates(expected))
-}
 
 test("cli/draw.txt: each name keeps its draws", async () => {
   const { output } = await run(courseCommand, "draw", course, "Student Å 1", "Student 2")
@@ -100,8 +87,8 @@ test.each([
   const gradebook = join(out, `${name}.csv`)
   cpSync(fixturePath(`gradebooks/${name}.csv`), gradebook)
   const { code } = await run(gradeCommand, fixturePath("class"), "--course", course, "--gradebook", gradebook, ...flags)
-  const cellsOf = (path: string) => parse(readFileSync(path), { bom: true, delimiter })
-  expect(cellsOf(join(out, `${name}-filled.csv`))).toEqual(cellsOf(fixturePath(`gradebooks/${name}-filled.csv`)))
+  const expected = cellsOf(fixturePath(`gradebooks/${name}-filled.csv`), delimiter)
+  expect(cellsOf(join(out, `${name}-filled.csv`), delimiter)).toEqual(expected)
   expect(code).toBe(0)
 })
 

@@ -1,7 +1,7 @@
 // @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
-import { evaluate, expectValues, openUnchanged } from "./headless.ts"
+import { evaluate, expectValues, openBranch, openUnchanged } from "./headless.ts"
 import { browserStorage, fixture } from "./release-03a42e12.ts"
 
 const failedRequests = "traffic('web', duration('3m')).failed"
@@ -23,10 +23,8 @@ test.each<[string, Source, string[]]>([
 })
 
 test("fewer requests fail on the second branch of the recording", async () => {
-  const failedOn = async (branch: number) => {
-    const { hash: _, outcomes: __, ...saved } = JSON.parse(fixture("recording-what-if.json"))
-    return Number(await evaluate(await openUnchanged({ type: "saved", saved: { ...saved, branch } }), failedRequests))
-  }
+  const failedOn = async (branch: number) =>
+    Number(await evaluate(await openBranch(fixture("recording-what-if.json"), branch), failedRequests))
   const second = await failedOn(2)
   expect(second).toBeGreaterThan(0)
   expect(await failedOn(1)).toBeGreaterThan(2 * second)

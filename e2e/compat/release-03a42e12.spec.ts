@@ -1,14 +1,13 @@
 // @slow
 // The facts of 03a42e12/README.md that need a browser.
 import { cpSync } from "node:fs"
-import { expect, test, type Page } from "@playwright/test"
+import { expect, test } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
-import { withCourse } from "../../src/tooling/site/replace-course.ts"
-import { readSite } from "../../src/tooling/site/files.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
-import { closeServers, serve, under } from "../support/hosting.ts"
+import { closeServers } from "../support/hosting.ts"
 import { startClass, visit } from "../support/live-class.ts"
 import { clickControl, holdRequests } from "../support/page.ts"
+import { expectHome, serveFixtures, type CourseHome } from "./course-site.ts"
 import { openWithStorage } from "./open-with-storage.ts"
 import { browserStorage, fixture, fixturePath } from "./release-03a42e12.ts"
 
@@ -17,23 +16,15 @@ test.afterEach(closeServers)
 
 const course = readCourse(fixturePath("course"))
 
-/** Serves the fixtures, with their course as /winter/. */
-function serveOrigin(): Promise<string> {
-  const site = withCourse(readSite("e2e/output/site"), course)
-  const files = new Map([...readSite(fixturePath("")), ...under("winter", site)])
-  return serve(() => files)
+const home: CourseHome = {
+  student: "Student Å 1",
+  done: "3 of 5",
+  total: "77.6%",
+  open: { probe: "2/3" },
+  closed: { port: "6/10", "on-call": "10/10", midterm: "5/10" },
 }
 
-async function expectPoints(page: Page): Promise<void> {
-  await expect(page.getByTestId("student")).toContainText("Student Å 1")
-  await expect(page.getByTestId("syllabus-progress")).toContainText("3 of 5")
-  await expect(page.getByTestId("syllabus-total")).toContainText("77.6%")
-  await expect(page.getByTestId("assignment-probe")).toContainText("2/3")
-  for (const [id, points] of Object.entries({ port: "6/10", "on-call": "10/10", midterm: "5/10" })) {
-    await expect(page.getByTestId(`assignment-${id}`)).toContainText(points)
-    await expect(page.getByTestId(`assignment-${id}`)).toContainText("Further runs are practice")
-  }
-}
+const serveOrigin = (): Promise<string> => serveFixtures(fixturePath(""), "winter", course)
 
 test("the class continues with its links, and its student with their work", async ({ page, browser }, testInfo) => {
   const folder = testInfo.outputPath("class")
@@ -46,7 +37,7 @@ test("the class continues with its links, and its student with their work", asyn
     const site = new URL("/", link).href
     await openWithStorage(page, browserStorage, site)
     await page.goto(`${site}?page=course`)
-    await expectPoints(page)
+    await expectHome(page, home)
     await expect(page.getByTestId("extra-time")).toContainText("1.5 times as long")
     await expect(page.getByTestId("raise-hand")).toHaveText("Lower hand")
     await page.getByTestId("class-button").click()
@@ -76,7 +67,7 @@ test("a backup restores the name, the points and the attempts @long", async ({ p
   await page.getByTestId("backup-file").setInputFiles(fixturePath("backup.json"))
   await expect(page.getByTestId("keep-notice")).toContainText("Clusters added")
   await page.goto(`${site}?page=course`)
-  await expectPoints(page)
+  await expectHome(page, home)
 })
 
 test("embeds show a preview without the engine, extra time and History @long", async ({ page }) => {
