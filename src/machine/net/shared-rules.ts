@@ -44,16 +44,31 @@ export function askForRules(context: Context): void {
 
 /**
  * On a control plane node, gives the users a copy of kube-proxy's chains. With several such nodes the latest copy counts,
- * so it is the `desired` one: an edit by hand on one of them must not fail every user.
+ * so it is the `desired` one: an edit by hand on one of them must not fail every user. The rules in `first` go
+ * before the node's own.
  */
-export function shareRules(context: Context, desired: Tables | undefined): void {
+export function shareRules(context: Context, desired: Tables | undefined, first?: Tables): void {
   if (!desired || factOf(context, "role") !== "control-plane") return
   const isOnlyOne = hostsWithRole(context, "control-plane").length === 1
   const { nat, filter } = isOnlyOne ? networkOf(context).tables : desired
-  const tables = { nat: proxyChainsOf(nat), filter: proxyChainsOf(filter) }
+  const tables = {
+    nat: prepended(proxyChainsOf(nat), first?.nat),
+    filter: prepended(proxyChainsOf(filter), first?.filter),
+  }
   for (const host of hostsWithRole(context, "users"))
     notify(context, host, { type: "tables/shared", binding: sharedRulesNotice, tables })
 }
+
+/** The workers whose Pods the users stand for. Empty on a machine that shares no rules. */
+export const workersOfUsers = (context: Context): readonly string[] =>
+  factOf(context, "role") === "control-plane"
+    ? context.machines.flatMap(({ spec, removed }) => (spec.facts["role"] === "worker" && !removed ? [spec.name] : []))
+    : []
+
+const prepended = (chains: Chains, first: Chains = {}): Chains => ({
+  ...chains,
+  ...Object.fromEntries(Object.entries(first).map(([name, rules]) => [name, [...rules, ...(chains[name] ?? [])]])),
+})
 
 const isProxyChain = (name: string): boolean => name.startsWith("KUBE-")
 const jumpsToProxy = ({ target }: Rule): boolean => target.type === "jump" && isProxyChain(target.chain)

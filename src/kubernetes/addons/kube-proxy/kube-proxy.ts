@@ -23,9 +23,16 @@ import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
 import type { Body, Context, Program } from "../../../core/sim/types.ts"
 import { filesOf, writeOutput, type ProcessConfig } from "../../../machine/containers/programs/contract.ts"
 import { withRoutingLag } from "../routing-lag.ts"
-import { askForRules, sharedRulesNotice, shareRules, usesSharedRules } from "../../../machine/net/shared-rules.ts"
+import {
+  askForRules,
+  sharedRulesNotice,
+  shareRules,
+  usesSharedRules,
+  workersOfUsers,
+} from "../../../machine/net/shared-rules.ts"
 import type { EndpointSlice, Service } from "./services.ts"
 import { tablesFor, type ServiceWithSlices, type Place } from "./tables.ts"
+import { userRulesFor } from "./user-rules.ts"
 import { metricsBinding, syncHealthChecks, type HealthChecks } from "./health-checks.ts"
 import { canary, mergeTables } from "./installed-rules.ts"
 import type { Credentials } from "../../../machine/config/kubeconfig.ts"
@@ -52,6 +59,8 @@ interface KubeProxyState {
   fullAt: Micros
   readonly origin: Micros
   healthChecks?: HealthChecks
+  /** On a control plane node, what the simulated users need besides its rules. */
+  userRules?: Tables
 }
 
 /**
@@ -113,7 +122,7 @@ export const kubeProxy: Program<KubeProxyState, ProcessConfig & Partial<ProxySet
     if (body.type === "kube-proxy/exit") return context.exit(1)
     if (body.type === "proxy/sync") return sync(state, context)
     if (body.type === "tables/shared") return setTables(context, body.tables)
-    if (body.type === "tables/requested") return shareRules(context, state.desired)
+    if (body.type === "tables/requested") return shareRules(context, state.desired, state.userRules)
     if (body.type === "tables/changed") return onTablesChanged(state, context)
     if (body.type === "proxy/look" || body.type === "proxy/full")
       return checkCanary(state, context, body.type === "proxy/full")
@@ -196,7 +205,7 @@ function syncSoon(state: KubeProxyState, context: Context): void {
  */
 function onTablesChanged(state: KubeProxyState, context: Context): void {
   if (state.syncedAt === undefined) return
-  shareRules(context, state.desired)
+  shareRules(context, state.desired, state.userRules)
   if (!hasCanary(context))
     context.timer("proxy/look", nextOnGrid(state.origin, checkPeriod, context.now), { type: "proxy/look" })
   else if (context.armed("proxy/full") === undefined)
@@ -227,7 +236,10 @@ function sync(state: KubeProxyState, context: Context, full = state.desired === 
     context,
     found === noTables || found === state.desired ? desired : mergeTables(found, desired, state.desired, full),
   )
-  shareRules(context, desired)
+  const userRules = userRulesFor(backed, workersOfUsers(context))
+  shareRules(context, desired, userRules)
+  if (userRules) state.userRules = userRules
+  else delete state.userRules
   state.desired = desired
   state.healthChecks = syncHealthChecks(
     context,

@@ -24,8 +24,8 @@ interface ServiceRules {
   readonly filter: Chains
 }
 
-const jump = (chain: string): Target => ({ type: "jump", chain })
-const rule = (match: Match, target: Target, comment?: string): Rule => ({
+export const jump = (chain: string): Target => ({ type: "jump", chain })
+export const rule = (match: Match, target: Target, comment?: string): Rule => ({
   match,
   target,
   ...(comment === undefined ? {} : { comment }),
@@ -145,7 +145,7 @@ function cachedIn<T>(cache: Map<string, T>, max: number, key: string, make: () =
   return made
 }
 
-function joined(all: readonly Chains[]): Chains {
+export function joined(all: readonly Chains[]): Chains {
   const chains: Record<string, Rule[]> = {}
   for (const some of all) for (const [name, rules] of Object.entries(some)) (chains[name] ??= []).push(...rules)
   return chains
@@ -264,11 +264,11 @@ function rulesOfPort(port: ServicePort, { node, clusterCidr }: Place): ServiceRu
   return { nat, filter }
 }
 
-const chainOf = ({ name, protocol }: ServicePort, { address, port }: Endpoint): string =>
+export const chainOf = ({ name, protocol }: ServicePort, { address, port }: Endpoint): string =>
   endpointChain(name, protocol, `${address}:${port}`)
 
 /** With session affinity, a client returns to its previous endpoint. Otherwise each endpoint is equally likely. */
-function balancingRules(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rule[] {
+export function balancingRules(port: ServicePort, endpoints: readonly Endpoint[]): readonly Rule[] {
   const seconds = port.affinitySeconds
   const comment = ({ address, port: own }: Endpoint): string => `${port.name} -> ${address}:${own}`
   const affinityRules =
@@ -294,7 +294,7 @@ function balancingRules(port: ServicePort, endpoints: readonly Endpoint[]): read
 }
 
 /** The rules of an endpoint chain: masquerade hairpin traffic, then DNAT to the endpoint. */
-function endpointRules(port: ServicePort, { address, port: own, ...endpoint }: Endpoint): readonly Rule[] {
+export function endpointRules(port: ServicePort, { address, port: own, ...endpoint }: Endpoint): readonly Rule[] {
   const hairpin = rule({ source: `${address}/32` }, mark as Target, port.name)
   const dnat = rule({ protocol: port.protocol }, { type: "dnat", address, port: own }, port.name)
   return [
