@@ -29,6 +29,8 @@ test.each([
   [`that="exists('ConfigMap', 'done')"`, /^lesson.md:4: .* is false/],
   [`always="!exists('ConfigMap', 'brief')"`, /is false/],
   [`always="!exists('ConfigMap', 'late')"`, /^$/],
+  [`that="!reaches('laptop', 'http://node-1:30080')"`, /^$/],
+  [`that="reaches('laptop', 'http://node-1:30080')"`, /is false/],
   [`that="pod('web').ready"`, /has no value/],
   [`that="pods().size()"`, /must be true or false/],
   [`tht="true"`, /assert takes that, always/],

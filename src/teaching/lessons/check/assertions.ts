@@ -1,5 +1,7 @@
 import { formatDuration } from "../../../core/base/duration.ts"
+import { millis, seconds } from "../../../core/base/time.ts"
 import type { HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import { notSampled, type ExpressionResult } from "../../../world/scenarios/evaluate-expression.ts"
 import type { Assertion, Lesson } from "../contract.ts"
 import type { LessonState } from "../lesson-state.ts"
 
@@ -35,10 +37,28 @@ export class AssertionChecker {
   #test(cluster: HeadlessCluster, assertions: readonly Assertion[]): void {
     for (const assertion of assertions.filter((each) => !this.#failures.has(each))) {
       const { expression, line } = assertion
-      const result = cluster.evaluate(expression)
+      const result = resultOf(cluster, this.#lesson, expression)
       if ("value" in result && result.value === true) continue
       const verdict = "error" in result ? `has no value (${result.error})` : "is false"
       this.#failures.set(assertion, `lesson.md:${line}: ${expression} ${verdict} at ${formatDuration(cluster.now)}`)
     }
   }
+}
+
+/** Longer than a probe's timeout. */
+const probingMax = seconds(3)
+
+/**
+ * Only the scenario runner can send a request, and it forgets a response soon after the goal that asked for it has
+ * passed. An assertion that needs one therefore becomes a goal in a copy of the cluster.
+ */
+function resultOf(cluster: HeadlessCluster, { script }: Lesson, expression: string): ExpressionResult {
+  const lacksResponse = (result: ExpressionResult): boolean => "error" in result && result.error === notSampled
+  const result = cluster.evaluate(expression)
+  if (!lacksResponse(result)) return result
+  const copy = cluster.fork()
+  const goal = { name: "checked-assertion", expect: expression, stable: "1m" }
+  copy.sendToRunner({ type: "play/update", script: { ...script, goals: [...(script.goals ?? []), goal] } })
+  copy.runUntil(() => !lacksResponse(copy.evaluate(expression)), probingMax, millis(100))
+  return copy.evaluate(expression)
 }
