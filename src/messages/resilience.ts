@@ -17,6 +17,7 @@ export const resilience = {
   available: "100% available",
   worst: "{{worstAvailability}}% available at worst ({{worstService}})",
   stuck: "Stuck",
+  untested: "Not tested",
   oneRun: "One of the runs",
   worstRun: "The worst run",
   lostData: "Data lost",

@@ -1,6 +1,6 @@
 import { encodeLink } from "../../worker/history/link.ts"
 import { disruptions } from "../../teaching/resilience/disruptions.ts"
-import type { DisruptionResult, Loss, Report } from "../../teaching/resilience/report.ts"
+import { hasRequestResult, type DisruptionResult, type Loss, type Report } from "../../teaching/resilience/report.ts"
 import { testManifest } from "../../teaching/resilience/test-manifest.ts"
 import { readApplication } from "../application-files.ts"
 import type { Command } from "../command.ts"
@@ -70,10 +70,18 @@ async function withLinks(report: Report): Promise<LinkedReport> {
   return { ...report, disruptions: await Promise.all(results) }
 }
 
-function verdictOf({ stuck, worstAvailability, worstService }: LinkedResult): string {
+function verdictOf({ stuck, untested, worstAvailability, worstService }: LinkedResult): string {
+  if (untested) return "not tested"
   if (stuck) return "stuck"
   return worstAvailability === 100 ? "100% available" : `${worstAvailability}% available at worst (${worstService})`
 }
+
+const summaryOf = (result: LinkedResult): string =>
+  [
+    verdictOf(result),
+    ...(hasRequestResult(result) ? [`${result.failed} of ${result.requests} requests failed`] : []),
+    ...(result.lostData ? ["data lost"] : []),
+  ].join(", ")
 
 function textOf(report: LinkedReport): string {
   const { seeds, services, entrances, watched, assumptions, disruptions: results, limits } = report
@@ -83,7 +91,7 @@ function textOf(report: LinkedReport): string {
     `    ${advice}`,
   ]
   const sections = results.map((result) => [
-    `${result.title}: ${verdictOf(result)}, ${result.failed} of ${result.requests} requests failed${result.lostData ? ", data lost" : ""}`,
+    `${result.title}: ${summaryOf(result)}`,
     ...result.losses.flatMap(lossLines),
     ...result.problems.map((problem) => `  ${problem}`),
   ])

@@ -32,6 +32,8 @@ export interface DisruptionResult {
   readonly worstService: string
   /** Whether a rollout or drain did not finish. Its availability then says little. */
   readonly stuck: boolean
+  /** Whether there was nothing to disrupt, as for a rollout of bare Pods. Its availability then says nothing. */
+  readonly untested: boolean
   /** Whether a database lost its data. `problems` says which. */
   readonly lostData: boolean
   /** What happened in a run that got stuck, or else in the one with the lowest availability. */
@@ -41,6 +43,15 @@ export interface DisruptionResult {
   /** Problems other than failed requests, such as a drain that never finishes. */
   readonly problems: readonly string[]
 }
+
+/** That no request failed means nothing if none was sent, or if the disruption did not take its course. */
+export const hasRequestResult = ({
+  requests,
+  failed,
+  stuck,
+  untested,
+}: Pick<DisruptionResult, "requests" | "failed" | "stuck" | "untested">): boolean =>
+  failed > 0 || (requests > 0 && !stuck && !untested)
 
 /** Failed requests to one Service that have the same cause. */
 export interface Loss {

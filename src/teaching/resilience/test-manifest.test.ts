@@ -2,7 +2,7 @@
 import { expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import type { TrafficState } from "../../world/traffic/types.ts"
-import type { DisruptionResult } from "./report.ts"
+import { hasRequestResult, type DisruptionResult } from "./report.ts"
 import { testManifest } from "./test-manifest.ts"
 
 const service =
@@ -132,4 +132,12 @@ it.each([
   ["no matches for kind", [deployment(1).replace("apps/v1", "extensions/v1beta1"), service]],
 ])("refuses with: %s", (message, documents) => {
   expect(run([], ...documents)).toMatchObject({ ok: false, error: expect.stringContaining(message) })
+})
+
+it("does not count a rollout that had no workload to restart", () => {
+  const pod =
+    "apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {app: web}}\nspec: {containers: [{name: web, image: nginx}]}"
+  const rollouts = results(["rollout"], pod, service)
+  expect(rollouts).toMatchObject([{ untested: true, failed: 0 }])
+  expect(rollouts.map(hasRequestResult)).toEqual([false])
 })

@@ -89,6 +89,7 @@ function summarize({ name, title }: Disruption, bySeed: readonly (readonly Trial
     worstAvailability: worst.availability,
     worstService: worst.service,
     stuck: trials.some(({ stuck }) => stuck),
+    untested: trials.every(({ untested }) => untested),
     lostData: dataLosses.size > 0,
     history: (trials.find(({ stuck }) => stuck) ?? trials.find(({ measurements }) => measurements.includes(worst)))
       ?.history,

@@ -19,6 +19,7 @@ export interface Trial {
   readonly measurements: readonly Measurement[]
   readonly history: FigureHistory | undefined
   readonly stuck: boolean
+  readonly untested: boolean
   readonly dataLosses: readonly string[]
   readonly problems: readonly string[]
 }
@@ -115,6 +116,7 @@ export function runTrial(serving: Serving, disruption: Disruption, plan: Plan): 
       }),
     measurements: meters.map((meter) => meter.result()),
     stuck: !isFinished() || Boolean(progress?.().problem),
+    untested: !command && crashes.length === 0,
     dataLosses: dataLossesAfter(cluster, original),
     problems: problemsAfter(cluster, {
       disruption: disruption.name,

@@ -1,7 +1,7 @@
 import type { Result } from "../../core/base/result.ts"
 import type { Report } from "../../teaching/resilience/report.ts"
 
-export type { DisruptionResult, Loss, Report } from "../../teaching/resilience/report.ts"
+export { hasRequestResult, type DisruptionResult, type Loss, type Report } from "../../teaching/resilience/report.ts"
 
 /** Asks a worker of its own to test a manifest. */
 export interface ManifestTestRequest {

@@ -1,6 +1,6 @@
 import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
-import type { DisruptionResult, Loss, Report } from "../../../worker/protocol/resilience.ts"
+import { hasRequestResult, type DisruptionResult, type Loss, type Report } from "../../../worker/protocol/resilience.ts"
 import { draft } from "../editor/draft.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { showTab } from "../../view-state/settings.ts"
@@ -97,20 +97,26 @@ function Notes({ title, notes }: { readonly title: string; readonly notes: reado
 
 function Disruption({ result, open }: Opening & { readonly result: DisruptionResult }): ReactNode {
   const t = useText()
-  const { title, losses, problems, stuck, lostData, history, ...figures } = result
+  const { title, losses, problems, stuck, untested, lostData, history, ...figures } = result
   const hasPassed = !stuck && figures.worstAvailability === 100
   return (
     <section className="grid gap-1.5 rounded-lg border border-line p-3" data-testid={`disruption-${result.name}`}>
       <h3 className="flex justify-between gap-3 font-semibold">
         {title}
-        <span className={hasPassed && !lostData ? "text-ready" : "text-failed"}>
-          {t(hasPassed ? "resilience>available" : stuck ? "resilience>stuck" : "resilience>worst", figures)}
-          {lostData && ` · ${t("resilience>lostData")}`}
-        </span>
+        {untested ? (
+          <span className="text-muted">{t("resilience>untested")}</span>
+        ) : (
+          <span className={hasPassed && !lostData ? "text-ready" : "text-failed"}>
+            {t(hasPassed ? "resilience>available" : stuck ? "resilience>stuck" : "resilience>worst", figures)}
+            {lostData && ` · ${t("resilience>lostData")}`}
+          </span>
+        )}
       </h3>
-      <p className="text-small text-muted">
-        {t(figures.failed > 0 ? "resilience>requests" : "resilience>noLoss", figures)}
-      </p>
+      {hasRequestResult(result) && (
+        <p className="text-small text-muted">
+          {t(figures.failed > 0 ? "resilience>requests" : "resilience>noLoss", figures)}
+        </p>
+      )}
       {losses.map((loss) => (
         <div key={loss.service + loss.cause} className="flex items-start justify-between gap-3">
           <p>
@@ -130,7 +136,9 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
           {withCode(problem)}
         </p>
       ))}
-      {history && <RunHistory run={{ name: t(hasPassed ? "resilience>oneRun" : "resilience>worstRun"), history }} />}
+      {history && !untested && (
+        <RunHistory run={{ name: t(hasPassed ? "resilience>oneRun" : "resilience>worstRun"), history }} />
+      )}
     </section>
   )
 }
