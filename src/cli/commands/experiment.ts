@@ -7,6 +7,7 @@ import { valuesText } from "../../world/experiments/grid.ts"
 import type { Experiment, ExperimentSource } from "../../world/experiments/contract.ts"
 import { loadExperimentSource, readExperiment, type ExperimentSetup } from "../../world/experiments/read-experiment.ts"
 import type { SettingValues } from "../../world/scenarios/script/experiment.ts"
+import { valueNamed } from "../../world/scenarios/script/setting-value.ts"
 import type { Command } from "../command.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
@@ -75,7 +76,7 @@ const parseSettings = (pairs: readonly string[], { settings }: Experiment): Sett
     pairs.map((pair) => {
       const [, name, text = ""] = /^([^=]+)=(.*)$/.exec(pair) ?? []
       if (name === undefined) throw new CliError(`--set must be NAME=VALUE, not "${pair}"`)
-      return [name, settings.find((each) => each.name === name)?.values.find((value) => String(value) === text) ?? text]
+      return [name, valueNamed(settings.find((each) => each.name === name)?.values ?? [], text) ?? text]
     }),
   )
 

@@ -2,7 +2,6 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from "no
 import { basename, dirname, isAbsolute, join, normalize } from "node:path"
 import { decodeText } from "../../core/base/decode-text.ts"
 import { fileInZip, isZipName, writeZip } from "../../core/base/zip.ts"
-import { mappingIn } from "../../teaching/lessons/read/references.ts"
 import { studentCopy } from "../../world/scenarios/student-copy.ts"
 import { readAuthorFile } from "../author-files.ts"
 import { CliError } from "../errors.ts"
@@ -16,7 +15,7 @@ export function writeStudentCopy(file: string, out: string): readonly string[] {
   const copy = studentCopy(source)
   const name = basename(file)
   const files = new Map<string, Uint8Array>([[name, Buffer.from(header + copy)]])
-  for (const manifest of scenarioReferences(mappingIn(source))) {
+  for (const manifest of scenarioReferences(source)) {
     if (isAbsolute(manifest) || normalize(manifest).startsWith(".."))
       throw new CliError(`${file}: ${manifest} is outside the scenario's folder; move it there`)
     files.set(manifest, readFileSync(join(dirname(file), manifest)))

@@ -1,6 +1,7 @@
 // The values with which a learner met an experiment's goals, as progress and recordings store them: "surge=3 sleep=5".
 import { fingerprint } from "../../core/base/hash.ts"
 import type { SettingValue, SettingValues } from "../../world/scenarios/script/experiment.ts"
+import { findValue } from "../../world/scenarios/script/setting-value.ts"
 import type { ExperimentStep } from "./contract.ts"
 
 type Settings = Pick<ExperimentStep, "settings">
@@ -20,7 +21,7 @@ export const writeAnswer = ({ settings }: Settings, values: SettingValues): stri
 export function readAnswer({ settings }: Settings, answer: string): SettingValues | undefined {
   const words = answer.split(" ")
   const chosen = settings.flatMap(({ name, values }) => {
-    const value = values.find((each) => words.includes(wordOf(name, each)))
+    const value = findValue(values, (each) => words.includes(wordOf(name, each)))
     return value === undefined ? [] : [[name, value] as const]
   })
   return chosen.length === words.length ? Object.fromEntries(chosen) : undefined

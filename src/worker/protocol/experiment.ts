@@ -37,6 +37,7 @@ export {
   writePreview,
   type ExperimentPreview,
 } from "../../world/experiments/preview.ts"
+export { valueNamed } from "../../world/scenarios/script/setting-value.ts"
 export { experimentLimits } from "../../world/scenarios/script/experiment-limits.ts"
 export type { Setting, SettingValue, SettingValues } from "../../world/scenarios/script/experiment.ts"
 

@@ -4,7 +4,8 @@ import type { WorldCheckpoint } from "../../core/sim/world.ts"
 import { bootInSlices } from "../../world/cluster/boot-cache.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import { ExperimentRunner } from "../../world/experiments/experiment-runner.ts"
-import { manifestNames, readExperiment } from "../../world/experiments/read-experiment.ts"
+import { scenarioReferences } from "../../world/cluster/scenario-references.ts"
+import { readExperiment } from "../../world/experiments/read-experiment.ts"
 import { findWarmUp } from "../../world/experiments/warm-up.ts"
 import { encodeLink } from "../history/link.ts"
 import { decodeSnapshot, isOnTheWay } from "../history/world-snapshot.ts"
@@ -33,7 +34,7 @@ export async function answerExperimentRequest(
   if ("problems" in setup) return env.respond({ type: "experiment/refused", id, ...setup })
   const { topology } = setup.scenario
   if (request.type === "experiment/read") {
-    const manifests = manifestNames(setup.source.files[setup.source.file] ?? "")
+    const manifests = scenarioReferences(setup.source.files[setup.source.file] ?? "")
     return env.respond({ type: request.type, id, experiment: setup.experiment, topology, manifests })
   }
 

@@ -12,6 +12,7 @@ import { withFiles, type Files } from "../../world/scenarios/script/files.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import { manifestErrors } from "./manifest-errors.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
+import { asTyped } from "../../world/scenarios/script/as-typed.ts"
 import { withSettings } from "../../world/scenarios/script/with-settings.ts"
 
 export const filesOf =
@@ -22,9 +23,10 @@ export const filesOf =
 export function inspectDraft(draft: DraftFiles): Omit<DraftInspected, "type" | "id"> {
   const parsed = readDocuments(draft.scenario).documents[0]?.value
   const file = isObject(parsed) ? parsed : {}
-  const spec = withFiles(isObject(file["spec"]) ? file["spec"] : {}, filesOf(draft))
+  const typed = asTyped(draft.scenario, isObject(file["spec"]) ? file["spec"] : {})
+  const spec = withFiles(typed.spec, filesOf(draft))
   // An experiment's manifests are YAML only once its settings are filled in.
-  const withValues = withSettings(spec, filesOf(draft), {})
+  const withValues = withSettings({ ...typed, spec }, filesOf(draft), {})
   const filled = "spec" in withValues ? withValues.spec : undefined
   const machines = machinesOf(filled ?? spec)
   const read = readJudgedScenario(draft.scenario, filesOf(draft))

@@ -5,12 +5,13 @@ import { type Json, type JsonObject, isObject } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { oneOf, text, integerShape } from "../../core/base/shape/scalars.ts"
 import { described, type Problem, type Shape } from "../../core/base/shape/shape.ts"
+import { asTyped, typedDocument } from "../scenarios/script/as-typed.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
 import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
 import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
-import { booleanParams, emptyHints, publishedComments } from "./scenario-mistakes.ts"
+import { booleanParams, emptyHints, lostDigits, publishedComments } from "./scenario-mistakes.ts"
 import { textWarnings } from "./scenario-text-warnings.ts"
 import { readTopology, type Topology } from "./topology.ts"
 import { topologyShape } from "./topology-shape.ts"
@@ -79,7 +80,8 @@ function documentOf(source: string): { readonly value: Json } | InvalidFile {
     (problem && (unquotedTemplate(source) ?? copyingMistake(source))) ??
     problem ??
     more.map(({ line }) => ({ line, column: 1, message: "the file must contain exactly one YAML document" }))[0] ??
-    document?.duplicate
+    // The labels of the choices 1.1 and 1.10 are not duplicates.
+    (document?.duplicate && typedDocument(source)?.duplicate)
   if (bad) return { problems: [{ path: "", ...bad }] }
   if (source.trim() === "") return { problems: [{ path: "", line: 1, column: 1, message: "the file is empty" }] }
   return { value: document?.value ?? null }
@@ -90,20 +92,23 @@ function validated(source: string, value: Json, shape: Shape<unknown>): { readon
   return schemaProblems.length > 0 ? withPositions(source, schemaProblems) : { value: value as JsonObject }
 }
 
+interface ScenarioDocument {
+  readonly value: JsonObject
+  readonly chosen?: ChosenSettings | undefined
+  readonly warnings?: readonly Problem[]
+}
+
 /** The valid document of a scenario file, with the settings of an experiment filled in. */
-function scenarioDocument(
-  source: string,
-  files: Files,
-  values: SettingValues,
-): { readonly value: JsonObject; readonly chosen?: ChosenSettings | undefined } | InvalidFile {
+function scenarioDocument(source: string, files: Files, values: SettingValues): ScenarioDocument | InvalidFile {
   const document = documentOf(source)
   if ("problems" in document) return document
   const { value } = document
   if (!isObject(value) || !isObject(value["spec"])) return validated(source, value, scenarioShape)
-  const filled = withSettings(value["spec"], files, values)
+  const typed = asTyped(source, value["spec"])
+  const filled = withSettings(typed, files, values)
   if ("problems" in filled) return withPositions(source, filled.problems.map(inSpec))
   const valid = validated(source, { ...value, spec: filled.spec }, scenarioShape)
-  return "problems" in valid ? valid : { ...valid, chosen: filled.chosen }
+  return "problems" in valid ? valid : { ...valid, chosen: filled.chosen, warnings: lostDigits(typed, files) }
 }
 
 const inSpec = ({ path, message }: Problem): Problem => ({ path: `spec.${path}`, message })
@@ -193,7 +198,8 @@ export function readScenarioFile(
             ? []
             : withPositions(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems),
           ...textWarnings(source, spec),
-          ...withPositions(source, [...emptyHints(script), ...publishedComments(script)]).problems,
+          ...withPositions(source, [...(document.warnings ?? []), ...emptyHints(script), ...publishedComments(script)])
+            .problems,
         ],
       }
 }

@@ -6,8 +6,6 @@ import type { SettingValues } from "../scenarios/script/experiment.ts"
 import type { ChosenSettings } from "../scenarios/script/with-settings.ts"
 import type { Experiment, ExperimentSource } from "./contract.ts"
 import { planFigure } from "./figure-plan.ts"
-import { readDocuments } from "../../core/api/yaml.ts"
-import { isObject } from "../../core/base/json.ts"
 import { scenarioReferences } from "../cluster/scenario-references.ts"
 import type { ExperimentPlan } from "../scenarios/script/experiment-plan.ts"
 
@@ -36,13 +34,8 @@ export function loadExperimentSource(file: string, read: (name: string) => strin
     if (text !== undefined) files.set(name, text)
     return text
   }
-  for (const name of manifestNames(load(file) ?? "")) load(name)
+  for (const name of scenarioReferences(load(file) ?? "")) load(name)
   return { file, files: Object.fromEntries(files) }
-}
-
-export function manifestNames(text: string): readonly string[] {
-  const scenario = readDocuments(text).documents[0]?.value
-  return isObject(scenario) ? scenarioReferences(scenario) : []
 }
 
 /** Settings without a value get their initial one. */

@@ -3,6 +3,7 @@
 import { dump } from "js-yaml"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { asTyped } from "./script/as-typed.ts"
 import type { WrittenScript } from "./script/written.ts"
 
 /** A script without its debrief, its diagnosis, and the explanations and solutions of its tasks. */
@@ -35,7 +36,8 @@ export function studentScript(script: JsonObject, isExam = "exam" in script): Js
 export function studentCopy(source: string): string {
   const file = readDocuments(source).documents[0]?.value
   if (!isObject(file) || !isObject(file["spec"])) return source
-  const spec = studentScript(file["spec"])
+  const typed = asTyped(source, file["spec"]).spec
+  const spec = studentScript(typed)
   // The order of the fields stays, because `params` are drawn in it.
-  return spec === file["spec"] ? source : dump({ ...file, spec }, { lineWidth: -1, noRefs: true })
+  return spec === typed ? source : dump({ ...file, spec }, { lineWidth: -1, noRefs: true })
 }

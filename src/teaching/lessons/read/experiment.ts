@@ -3,13 +3,12 @@ import { positionsIn } from "../../../core/api/yaml-positions.ts"
 import { readScenarioFile, type ScenarioFile } from "../../../world/cluster/scenario-file.ts"
 import type { ExperimentSource } from "../../../world/experiments/contract.ts"
 import type { ExperimentStep, Files, Problem, Step } from "../contract.ts"
-import { mappingIn } from "./references.ts"
 import { scenarioReferences } from "../../../world/cluster/scenario-references.ts"
 
 /** The file and its manifests, as far as the lesson's folder has them. */
 export function experimentSourceIn(folder: Files, file: string): ExperimentSource {
   const isPresent = (name: string): boolean => Object.hasOwn(folder, name)
-  const names = isPresent(file) ? [file, ...scenarioReferences(mappingIn(folder[file] ?? ""))] : []
+  const names = isPresent(file) ? [file, ...scenarioReferences(folder[file] ?? "")] : []
   return { file, files: Object.fromEntries(names.filter(isPresent).map((name) => [name, folder[name] ?? ""])) }
 }
 

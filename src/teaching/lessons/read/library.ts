@@ -70,7 +70,7 @@ export function readLibrary(files: Files, builtin: Catalog = { courses: [], dril
     const scenario = mappingIn(files[path] ?? "")
     const file = path.slice(path.lastIndexOf("/") + 1)
     const name = nameOf(scenario) || file
-    bundle(path, directoryOf(path), [file, ...scenarioReferences(scenario)])
+    bundle(path, directoryOf(path), [file, ...scenarioReferences(files[path] ?? "")])
     const tasks = listAt(scenario, "spec", "tasks").length
     const difficulty = numberAt(scenario, "spec", "difficulty")
     return {

@@ -36,7 +36,7 @@ export function lessonReferences(folder: Files): readonly string[] {
       ...start.map((manifest) => `start/${manifest}`),
       ...scenarios.flatMap((file) => [
         file,
-        ...scenarioReferences(mappingIn(Object.hasOwn(folder, file) ? (folder[file] ?? "") : "")),
+        ...scenarioReferences(Object.hasOwn(folder, file) ? (folder[file] ?? "") : ""),
       ]),
       ...(body.includes("![") ? readMarkdown(body).root.children.flatMap(imagesIn) : []),
     ]

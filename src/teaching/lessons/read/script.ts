@@ -1,9 +1,10 @@
 import { positionsIn } from "../../../core/api/yaml-positions.ts"
 import { readDocuments } from "../../../core/api/yaml.ts"
 import { formatDuration } from "../../../core/base/duration.ts"
-import type { Json, JsonObject } from "../../../core/base/json.ts"
+import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import type { Problem as FieldProblem } from "../../../core/base/shape/shape.ts"
 import { scenarioShape } from "../../../world/cluster/scenario-file.ts"
+import { asTyped } from "../../../world/scenarios/script/as-typed.ts"
 import { withFiles } from "../../../world/scenarios/script/files.ts"
 import type { Scenario } from "../../../world/scenarios/script/scenario.ts"
 import { unquotedTemplate } from "../../../world/scenarios/script/unquoted-template.ts"
@@ -11,6 +12,8 @@ import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { validateScript } from "../../../world/scenarios/script/validate.ts"
 import type { Files, Problem, Step } from "../contract.ts"
 import { goalsOf, type FrontMatter } from "./front-matter.ts"
+import type { Markdown } from "./markdown.ts"
+import { mappingIn } from "./references.ts"
 import type { ParsedFrontMatter } from "./split.ts"
 
 const scenarioFile = "scenario.yaml"
@@ -86,7 +89,21 @@ function readSpec(files: Files): JsonObject | Problems {
   const value = document?.value ?? null
   const schemaProblems = scenarioShape.problems(value, "")
   if (schemaProblems.length > 0) return { problems: schemaProblems.map((each) => inScenario(files, each)) }
-  return withFiles((value as { readonly spec: JsonObject }).spec, (name) => files[name])
+  const { spec } = asTyped(files[scenarioFile] ?? "", (value as { readonly spec: JsonObject }).spec)
+  return withFiles(spec, (name) => files[name])
+}
+
+/** Turns each value in the text that is only the name of a parameter such as 1.30 into the text that was typed. */
+export function withTypedParams(markdown: Markdown, files: Files): Markdown {
+  const source = files[scenarioFile] ?? ""
+  const { spec } = mappingIn(source)
+  if (!isObject(spec)) return markdown
+  const { params } = asTyped(source, spec)
+  const values = markdown.values.map((value) => {
+    const [text] = params.get(value.expression) ?? []
+    return text === undefined ? value : { ...value, expression: `'${text}'` }
+  })
+  return { ...markdown, values }
 }
 
 const inScenario = (files: Files, { path, message }: FieldProblem): Problem => ({

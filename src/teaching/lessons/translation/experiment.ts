@@ -1,5 +1,6 @@
 import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
 import type { ExperimentSource } from "../../../world/experiments/contract.ts"
+import { typedDocument, writeAsTyped } from "../../../world/scenarios/script/as-typed.ts"
 import { mappingIn } from "../read/references.ts"
 
 /** The paths of the texts that a figure shows. */
@@ -18,7 +19,9 @@ export function mapLabels(source: ExperimentSource, translate: (text: string) =>
     return typeof value === "string" && labelPaths.some((pattern) => pattern.test(path)) ? translate(value) : value
   }
   const { file, files } = source
-  const original = mappingIn(files[file] ?? "")
+  const text = files[file] ?? ""
+  const original = typedDocument(text)?.value ?? {}
   const translated = map(original, "")
-  return equalJson(original, translated) ? source : { file, files: { ...files, [file]: JSON.stringify(translated) } }
+  if (equalJson(original, translated)) return source
+  return { file, files: { ...files, [file]: writeAsTyped(translated, mappingIn(text)) } }
 }

@@ -72,3 +72,12 @@ it("writes a file's lines as they are", () => {
     `a: 1\nfiles:\n  a.yaml: |\n    ${comment}\n    kind: Pod\n`,
   )
 })
+
+it("keeps the digits of numbers beside an edit, and reads a setting's choices as they were typed", () => {
+  const text = "spec:\n  experiment:\n    settings:\n      tag: {choices: [1.30, 010, 1e3, 2], value: 010}\n"
+  const edited = editYaml(text, [[["spec", "experiment", "settings", "tag", "label"], "Tag"]])
+  expect(edited).toContain("[1.30, 010, 1e3, 2]")
+  expect(readYaml(edited)).toEqual({
+    spec: { experiment: { settings: { tag: { choices: ["1.30", "010", "1e3", 2], value: "010", label: "Tag" } } } },
+  })
+})

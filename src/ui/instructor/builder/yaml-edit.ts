@@ -10,6 +10,8 @@ import {
   visit,
   type Document,
   type Node,
+  type ScalarTag,
+  type Tags,
   type YAMLMap,
   type YAMLSeq,
 } from "yaml"
@@ -20,13 +22,36 @@ export type Path = readonly (string | number)[]
 /** Sets the value at a path, or removes it if `value` is undefined. The index after a list's last item appends. */
 export type Edit = readonly [path: Path, value: Json | undefined]
 
+/** The library would print 010 as 10, and 1e3 as 1e+3. */
+const printingAsTyped = (tags: Tags): Tags =>
+  tags.map((tag) => {
+    if (typeof tag === "string" || tag.collection || !/:(int|float)$/.test(tag.tag)) return tag
+    const { stringify } = tag
+    return { ...tag, stringify: (node, ...rest) => node.source ?? stringify?.(node, ...rest) ?? "" } satisfies ScalarTag
+  })
+
 /** With `compat`, strings such as "no" are quoted, which Kubernetes would read as booleans. */
-const parse = (text: string): Document.Parsed => parseDocument(text, { compat: "yaml-1.1", merge: true })
+const parse = (text: string): Document.Parsed =>
+  parseDocument(text, { compat: "yaml-1.1", merge: true, customTags: printingAsTyped })
+
+/** As for the engine, the choice 1.30 of an experiment's setting is that text. */
+function keepChoicesAsTyped(document: Document): void {
+  const settings = document.getIn(["spec", "experiment", "settings"])
+  for (const { value: setting } of isMap(settings) ? settings.items : []) {
+    if (!isMap(setting) || !setting.has("choices")) continue
+    visit(setting, {
+      Scalar(_, scalar) {
+        if (typeof scalar.value === "number" && String(scalar.value) !== scalar.source) scalar.value = scalar.source
+      },
+    })
+  }
+}
 
 /** The mapping that a text holds. An empty text is an empty mapping. Undefined if it is not valid YAML, or no mapping. */
 export function readYaml(text: string): JsonObject | undefined {
   const document = parse(text)
   if (document.errors.length > 0) return undefined
+  keepChoicesAsTyped(document)
   try {
     const value: unknown = document.toJS() ?? {}
     return isObject(value) ? value : undefined

@@ -5,10 +5,10 @@ import {
   figureSeeds,
   runKey,
   spacedValues,
+  valueNamed,
   type Experiment,
   type FigureRun,
   type Setting,
-  type SettingValue,
   type SettingValues,
 } from "../../../worker/protocol/experiment.ts"
 import type { SweepPoint } from "./sweep-axis.ts"
@@ -80,18 +80,12 @@ export function sweepOf(
   return points
 }
 
-/** A link has its values as text. */
-const isSame = (value: SettingValue, chosen: unknown): boolean => value === chosen || String(value) === chosen
-
 /** Keeps of stored choices what the experiment still offers. */
 export function validChoices(settings: readonly Setting[], stored: unknown): ReaderChoices {
   const { values, tried } = Object(stored) as { readonly values?: SettingValues | null; readonly tried?: unknown }
   const valuesOf = (chosen: typeof values): SettingValues =>
     Object.fromEntries(
-      settings.map((each) => [
-        each.name,
-        each.values.find((value) => isSame(value, chosen?.[each.name])) ?? each.initial,
-      ]),
+      settings.map((each) => [each.name, valueNamed(each.values, chosen?.[each.name]?.toString()) ?? each.initial]),
     )
   const keys = [runKey(valuesOf({})), ...(Array.isArray(tried) ? tried.map(String) : []), runKey(valuesOf(values))]
   return { values: valuesOf(values), tried: [...new Set(keys)] }

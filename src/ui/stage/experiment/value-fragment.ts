@@ -1,5 +1,5 @@
 // An experiment's chosen values in a URL, such as `#period=2&probe=true`.
-import type { Setting, SettingValues } from "../../../worker/protocol/experiment.ts"
+import { valueNamed, type Setting, type SettingValues } from "../../../worker/protocol/experiment.ts"
 
 /** Leaves out the settings that have their first value. */
 export function fragmentOf(settings: readonly Setting[], values: SettingValues): string {
@@ -11,9 +11,6 @@ export function fragmentOf(settings: readonly Setting[], values: SettingValues):
 export function valuesIn(settings: readonly Setting[], fragment: string): SettingValues {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ""))
   return Object.fromEntries(
-    settings.map(({ name, values, initial }) => [
-      name,
-      values.find((value) => String(value) === parameters.get(name)) ?? initial,
-    ]),
+    settings.map(({ name, values, initial }) => [name, valueNamed(values, parameters.get(name)) ?? initial]),
   )
 }

@@ -14,8 +14,9 @@ import {
   windowShape,
 } from "./figure.ts"
 import { experimentLimits } from "./experiment-limits.ts"
+import type { SettingValue } from "./setting-value.ts"
 
-export type SettingValue = string | number | boolean
+export type { SettingValue }
 export type SettingValues = Readonly<Record<string, SettingValue>>
 
 const valueShape = scalar<SettingValue, SettingValue>(

@@ -1,5 +1,6 @@
 // Turns an experiment into an ordinary scenario, by filling in a value for each setting.
 import { quoted, type Problem, fieldAt } from "../../../core/base/shape/shape.ts"
+import type { TypedSpec, TypedTexts } from "./as-typed.ts"
 import { withFiles, type Files } from "./files.ts"
 import { valueAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
@@ -12,6 +13,7 @@ import {
   type SettingValue,
   type SettingValues,
 } from "./experiment.ts"
+import { meaningOf } from "./setting-value.ts"
 
 /** A line of a manifest that a setting changes, with its placeholders filled. */
 export interface SettingLine {
@@ -34,7 +36,7 @@ type Filled =
   | { readonly problems: readonly Problem[] }
 
 /** `spec` has not been validated yet, because a placeholder may stand where a number is required. */
-export function withSettings(spec: JsonObject, files: Files, requested: SettingValues): Filled {
+export function withSettings({ spec, settings: texts }: TypedSpec, files: Files, requested: SettingValues): Filled {
   const { experiment, ...rest } = spec
   if (experiment === undefined) return { spec }
   const invalid = experimentShape.problems(experiment, "experiment")
@@ -46,11 +48,13 @@ export function withSettings(spec: JsonObject, files: Files, requested: SettingV
   if (refused.length > 0) return { problems: refused.map((message) => ({ path: "experiment.settings", message })) }
 
   // A setting may choose a file, whose text may have placeholders too.
-  const filler = new Filler(values)
+  const filler = new Filler(values, texts)
   const filled = filler.fill(withFiles(filler.fill(rest, "") as JsonObject, files), "") as JsonObject
   if (filler.problems.length > 0) return { problems: filler.problems }
   const { params = {} } = filled
-  const asParams = Object.fromEntries(Object.entries(values).map(([name, value]) => [name, { value }]))
+  const asParams = Object.fromEntries(
+    Object.entries(meaningsOf(values, texts)).map(([name, value]) => [name, { value }]),
+  )
   return {
     spec: { ...filled, experiment, params: isObject(params) ? { ...asParams, ...params } : params },
     chosen: {
@@ -60,6 +64,26 @@ export function withSettings(spec: JsonObject, files: Files, requested: SettingV
       unused: Object.keys(values).filter((name) => !filler.used.has(name)),
     },
   }
+}
+
+/** The values that expressions compute with. */
+const meaningsOf = (values: SettingValues, texts: TypedTexts): SettingValues =>
+  Object.fromEntries(
+    Object.entries(values).map(([name, value]) => {
+      const isTyped = typeof value === "string" && texts.get(name)?.includes(value)
+      return [name, isTyped ? (meaningOf(value) ?? value) : value]
+    }),
+  )
+
+/** Like `evaluatePlaceholder`, but the text of a setting's bare name is its value, with every digit. */
+export function evaluateWithSettings(
+  source: string,
+  values: SettingValues,
+  texts: TypedTexts,
+): ReturnType<typeof evaluatePlaceholder> {
+  const result = evaluatePlaceholder(source, meaningsOf(values, texts))
+  const name = source.trim()
+  return result && Object.hasOwn(values, name) ? { ...result, text: String(values[name]) } : result
 }
 
 function whyRefused(
@@ -79,9 +103,11 @@ class Filler {
   readonly problems: Problem[] = []
   readonly used = new Set<string>()
   readonly #values: SettingValues
+  readonly #texts: TypedTexts
 
-  constructor(values: SettingValues) {
+  constructor(values: SettingValues, texts: TypedTexts) {
     this.#values = values
+    this.#texts = texts
   }
 
   fill(value: Json, path: string): Json {
@@ -93,7 +119,7 @@ class Filler {
     const text = this.#fillText(value, path, this.used)
     // A placeholder that is the whole value keeps its type, as in `rps: "{{ load }}"`.
     const [, whole] = /^\{\{([^{}]+)\}\}$/.exec(value) ?? []
-    return (whole && evaluatePlaceholder(whole, this.#values)?.value) ?? text
+    return (whole && evaluateWithSettings(whole, this.#values, this.#texts)?.value) ?? text
   }
 
   #fillManifest(text: string, path: string): string {
@@ -117,7 +143,7 @@ class Filler {
 
   #fillText(text: string, path: string, used: Set<string>): string {
     return text.replaceAll(placeholders, (whole, source: string) => {
-      const result = evaluatePlaceholder(source, this.#values)
+      const result = evaluateWithSettings(source, this.#values, this.#texts)
       if (result && result.value === undefined) this.problems.push({ path, message: `${whole} has no value` })
       for (const name of result?.uses ?? []) used.add(name)
       return result?.text ?? whole
