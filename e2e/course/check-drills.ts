@@ -10,6 +10,7 @@ import {
   readSolution,
   type ScenarioFile,
 } from "../../src/world/cluster/scenario-file.ts"
+import { expectNoProgress } from "./untouched.ts"
 import { boot, type HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
 
 const folder = join(builtinLessons, "scenarios")
@@ -68,7 +69,7 @@ export function expectDrillSolved(name: string): void {
   const untouched = setUp(scenario, 1)
   const solved = attempt(untouched, scenario, `${name}.solution.yaml`)
   expectPass(solved)
-  untouched.run((solved.now - untouched.now) as Micros)
+  expectNoProgress(untouched, (solved.now - untouched.now) as Micros)
   expect(untouched.scenarioRun?.status, "doing nothing").not.toBe("passed")
 }
 

@@ -113,7 +113,7 @@ export const lesson = {
     slowMotion: "Showing your change in slow motion…",
     back: "Rewind and retry",
     holds: "Passing · must hold for {{time}} more",
-    unbroken: "Passing so far, based on reported status",
+    unbroken: "No symptoms at the moment",
     left: "{{time}} left",
     unapplied: "You have not applied the text since you changed it. Select Apply.",
     atLine: "Line {{line}}: {{problem}}",

@@ -17,6 +17,7 @@ import { ScenarioRuns } from "../history/scenario-runs.ts"
 import { createImpactAnalyzer } from "./failure-impact.on-demand.ts"
 import type { FailureImpactAnalyzer } from "./failure-impact.ts"
 import type { Compared, TimelineView } from "../protocol/time.ts"
+import { asUntouched, isUntouched } from "../../world/scenarios/untouched.ts"
 import { ClusterObserver } from "../views/cluster-view.ts"
 import { keepTestCopies } from "./goal-feedback/test-copies.ts"
 
@@ -39,6 +40,7 @@ export class ObservedHistory {
   readonly #branchLogs = new BranchLogs()
   /** Yields to other pending tasks. */
   readonly #yieldToTasks: () => Promise<void>
+  #sentRun: { readonly run: ScenarioRunView; readonly untouched: boolean } | null = null
   #timeline = { told: "", wallMillis: -Infinity }
 
   constructor(history: History, yieldToTasks: () => Promise<void>) {
@@ -112,9 +114,15 @@ export class ObservedHistory {
   /** Returns the scenario run if it has changed, and adds its visible steps to the event log. */
   takeScenarioRun(): ScenarioRunView | null | undefined {
     const { scenarioRuns } = this
-    const scenarioRun = scenarioRuns.take()
-    if (scenarioRun) this.eventFeed.insert(scenarioRuns.linesOf(scenarioRun))
-    return scenarioRun
+    const changed = scenarioRuns.take()
+    if (changed) this.eventFeed.insert(scenarioRuns.linesOf(changed))
+    if (changed === null) return (this.#sentRun = null)
+    const run = changed ?? this.#sentRun?.run
+    if (!run) return undefined
+    const untouched = isUntouched(run, this.history.receivedInputs)
+    if (!changed && untouched === this.#sentRun?.untouched) return undefined
+    this.#sentRun = { run, untouched }
+    return untouched ? asUntouched(run) : run
   }
 
   /** Makes the next frames carry the objects, the event log, the traffic and the timeline again. */

@@ -110,6 +110,11 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
   readonly state: GoalState["state"]
   readonly openedAt: Micros | undefined
   readonly holdsSince: Micros | undefined
+  /**
+   * Set while its condition holds, but not because of a repair: it has a deadline, and its fault has not had an effect
+   * yet or may return at once. It must then not be shown as passing.
+   */
+  readonly awaitsFault?: true
   readonly decidedAt: Micros | undefined
   /** The author's feedback on why the goal is not met yet; "" if there is none. */
   readonly why: string
@@ -236,10 +241,12 @@ function viewOf(
 ): ScenarioRunView {
   const { number, why, begunAt, startedAt, endedAt, answers, messages, focus, pausedAt, params } = runState
   const visible = scenario.steps.filter((step) => isVisible(runState, revealLevel, step))
+  const nextStepAt = nextTimedStepAt(runState, scenario.steps)
   const goals = scenario.goals.map((goal) => ({
     ...viewGoal(
       runState,
       goal,
+      nextStepAt,
       isLessonScript(runState.script) ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
     ),
     ...(awaitsMitigation(runState, scenario.goals, goal) && { awaitsMitigation: true, why: "", evidence: "" }),
@@ -308,16 +315,33 @@ function viewOf(
   }
 }
 
+/** When the timeline next acts on the cluster at a fixed time. Infinity if it does not. */
+const nextTimedStepAt = ({ steps, startedAt = 0 as Micros }: RunState, timeline: readonly TimelineStep[]): number =>
+  Math.min(
+    ...timeline.flatMap(({ name, trigger, action }) =>
+      "at" in trigger && touchesCluster(action) && !steps.has(name) ? [startedAt + trigger.at] : [],
+    ),
+  )
+
 function viewGoal(
   { goals, tests }: RunState,
   { name, title, stage, mode, text, within, stable, points, test }: Goal,
+  nextStepAt: number,
   openingStep: OpeningStep | undefined,
 ): GoalView {
-  const { state, openedAt, holdsSince: since, decidedAt, why, evidence, remarks } = goals.get(name) ?? initialGoalState
+  const own = goals.get(name) ?? initialGoalState
+  const { state, openedAt, holdsSince: since, broken, decidedAt, why, evidence, remarks } = own
   // To the learner, a goal whose test fails does not hold.
   const holdsSince = tests.get(name)?.result?.passed === false ? undefined : since
+  // A condition can also be false at first because the cluster is still starting.
+  const awaitsFault =
+    state === "open" &&
+    holdsSince !== undefined &&
+    within !== undefined &&
+    (!broken || nextStepAt < holdsSince + stable)
   return {
     name,
+    ...(awaitsFault && { awaitsFault }),
     ...(title && { title }),
     ...(stage && { stage }),
     ...(openingStep && { openingStep }),

@@ -111,7 +111,7 @@ interface StatusProps {
 
 /** The goal's status, updated with the cluster's clock. */
 function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
-  const { state, openedAt, holdsSince, decidedAt, within, stable, openingStep } = goal
+  const { state, openedAt, holdsSince, awaitsFault, decidedAt, within, stable, openingStep } = goal
   const t = useText()
   const now = useWorld((world) => Math.floor(world.now / 1_000_000) * 1_000_000)
   const { store, work } = useStore(activeDraft)
@@ -129,8 +129,9 @@ function GoalStatus({ goal, isSlowMotion, stage }: StatusProps): ReactNode {
       within === undefined
         ? ""
         : ` · ${t("lesson>check>left", { time: spanText(t, Math.max(0, openedAt + within - now)) })}`
-    if (holdsSince !== undefined && stable === 0 && within === undefined) return t("lesson>check>checking")
-    if (holdsSince !== undefined && now - holdsSince > stable) return t("lesson>check>unbroken") + left
+    if (awaitsFault) return t("lesson>check>unbroken") + left
+    if (holdsSince !== undefined && (stable === 0 || now - holdsSince > stable))
+      return t("lesson>check>checking") + left
     return holdsSince === undefined
       ? t(`lesson>check>${isPending ? stage : "open"}`) + left
       : t("lesson>check>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })

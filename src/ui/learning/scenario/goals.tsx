@@ -135,7 +135,8 @@ function timeLeft(within: number, elapsed: number, isStage: boolean): number {
   return isStage && left > minutes(2) ? minutes(Math.round(left / minutes(1))) : left
 }
 
-function statusText(t: Text, { stage, mode, state, openedAt, holdsSince, within, stable }: Goal, now: number): string {
+function statusText(t: Text, goal: Goal, now: number): string {
+  const { stage, mode, state, openedAt, holdsSince, awaitsFault, within, stable } = goal
   if (state === "waiting" || openedAt === undefined) return t("scenario>goals>waiting")
   if (state !== "open") return t(`scenario>goals>${state}`)
   const left =
@@ -143,10 +144,10 @@ function statusText(t: Text, { stage, mode, state, openedAt, holdsSince, within,
       ? ""
       : ` · ${t("scenario>goals>left", { time: spanText(t, timeLeft(within, now - openedAt, stage !== undefined)) })}`
   if (mode !== "Eventually") return t(`scenario>goals>open-${mode}`) + left
-  // A fix is tested only after it has held, and a mere mitigation often holds.
-  if (stage === "Fix" && holdsSince !== undefined && now - holdsSince <= stable)
+  if (awaitsFault) return t("scenario>goals>unbroken") + left
+  // A goal is tested only after it has held, and a mere mitigation often holds like a fix.
+  if (holdsSince !== undefined && (stage === "Fix" || now - holdsSince > stable))
     return t("scenario>goals>checking") + left
-  if (holdsSince !== undefined && now - holdsSince > stable) return t("scenario>goals>unbroken") + left
   return holdsSince === undefined || stable === 0
     ? t("scenario>goals>open") + left
     : t("scenario>goals>holds", { time: spanText(t, Math.min(stable, holdsSince + stable - now)) })

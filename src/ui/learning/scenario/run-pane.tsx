@@ -41,7 +41,7 @@ export function RunPane({ scenarioRun }: { readonly scenarioRun: ScenarioRunView
   const isOnCall = isIncident || alerts !== undefined
   const isAttempt = isAtStake(useLoggedRun(scenarioRun))
   const isAboutToPass = goals.some(
-    ({ mode, holdsSince, decidedAt }) => mode === "Eventually" && holdsSince !== undefined && decidedAt === undefined,
+    ({ holdsSince, awaitsFault, decidedAt }) => holdsSince !== undefined && !awaitsFault && decidedAt === undefined,
   )
   const { can } = usePolicy()
   useDashboard(scenarioRun)
