@@ -13,6 +13,7 @@ import {
   type PodStack,
   type RequestCount,
   type TrafficLane,
+  endedRequestCount,
   failedRequestCount,
   retryCount,
 } from "../world/history/contract.ts"
@@ -67,10 +68,12 @@ export const delayText = ({ type, from, until }: Delay): string =>
 export const delaySettingText = ({ type, setting }: Delay): string =>
   type === "heartbeat" ? t("history>fromHeartbeat", { setting }) : setting
 
-/** "35 of 300 requests failed". Empty without traffic. */
-export function failedRequestsText(history: ClusterHistory): string {
-  const total = history.traffic.reduce((sum, { succeeded, failed }) => sum + succeeded + failed, 0)
-  return total === 0 ? "" : t("history>failed", { count: failedRequestCount(history), total })
+/** "35 of 300 requests failed", or "35 requests failed". Empty without traffic. */
+export function failedRequestsText(history: ClusterHistory, form: "failed" | "lost" = "failed"): string {
+  const total = endedRequestCount(history)
+  if (total > 0) return t(`history>${form}`, { count: failedRequestCount(history), total })
+  // Only tries that are being repeated give a stream a lane before any of its requests has ended.
+  return history.traffic.length === 0 ? "" : t("runFigure>requests>waiting")
 }
 
 /** "12 retries". Empty without any. */
@@ -80,8 +83,9 @@ export function retriesText(history: ClusterHistory): string {
 }
 
 /** Everything that a run of an experiment has counted. */
-export const runResultsText = ({ history, readouts, goals }: ExperimentRun): string =>
-  [
+export function runResultsText({ status, history, readouts, goals }: ExperimentRun): string {
+  if (status === "failed") return t("experiment>noResult")
+  return [
     history && failedRequestsText(history),
     history && retriesText(history),
     ...readouts.map((readout) => `${readout.label}: ${readoutText(readout)}`),
@@ -91,6 +95,7 @@ export const runResultsText = ({ history, readouts, goals }: ExperimentRun): str
   ]
     .filter(Boolean)
     .join("; ")
+}
 
 /** "timed out: 96, HTTP 5xx: 4", the most frequent first. A single cause needs no count. */
 export function requestErrorsText({ traffic }: Pick<ClusterHistory, "traffic">): string {

@@ -32,7 +32,7 @@ import { outputOptions, readOutput } from "../grade/output.ts"
 import { writeStudentCopy } from "../grade/student-copy.ts"
 import { checkRecordTarget } from "../record-target.ts"
 import { incidentNotes, incidentReport, type IncidentReport } from "../../world/scenarios/incident/report.ts"
-import { clockStartOf } from "../../world/scenarios/view.ts"
+import { clockStartOf, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { ClusterHistory } from "../../world/history/contract.ts"
 import { historyOfRun } from "../../world/history/read-history.ts"
 import { loadExperimentSource } from "../../world/experiments/read-experiment.ts"
@@ -325,7 +325,8 @@ const stepProblems = ({ scenarioRun: { steps } }: RunResult, files: readonly str
     )
 
 function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
-  const { status, points, pointsMax, goals, why } = scenarioRun
+  const { status, pointsMax, why } = scenarioRun
+  const { points, goals } = status === "broken" ? withoutResult(scenarioRun) : scenarioRun
   const began = clockStartOf(scenarioRun)
   const goalResults = goals.map(({ name, state, decidedAt, evidence, why: reason, ...goal }) => ({
     name,
@@ -354,6 +355,12 @@ function verdictOf(seed: number, { scenarioRun, until }: RunResult): Verdict {
     why: reason,
   }
 }
+
+/** A broken run is not the one that its file describes, so what it has met so far proves nothing. */
+const withoutResult = ({ goals }: ScenarioRunView): Pick<ScenarioRunView, "points" | "goals"> => ({
+  points: 0,
+  goals: goals.map((goal) => (goal.state === "passed" ? { ...goal, state: "open", decidedAt: undefined } : goal)),
+})
 
 const lineOf = ({ seed, verdict, points, pointsMax, seconds, why }: Verdict): string =>
   `${String(seed).padEnd(11)}${verdict.padEnd(9)}${`${points}/${pointsMax}`.padEnd(9)}${formatDuration((Math.round(seconds) * 1e6) as Micros).padEnd(10)}${why.replaceAll(/\s+/g, " ")}`.trimEnd()

@@ -4,7 +4,7 @@ import type { Library } from "./library/index.ts"
 import { checked } from "./library/lists.ts"
 import { insideOf, isOptional } from "./library/optionals.ts"
 import { negative, operate, sizeOf } from "./operators.ts"
-import { ExpressionError, parse, type Node } from "./syntax.ts"
+import { ExpressionError, parse, type Node, type Operator } from "./syntax.ts"
 import type { Type } from "./types.ts"
 import {
   isFields,
@@ -14,6 +14,7 @@ import {
   NoValue,
   NoValueYet,
   optionalOf,
+  Unmeasured,
   type Key,
   type Spend,
   type Value,
@@ -41,6 +42,8 @@ const macros = new Set(
     " ",
   ),
 )
+
+const comparisons: ReadonlySet<Operator> = new Set(["==", "!=", "<", "<=", ">", ">="])
 
 export const isMacro = (name: string): boolean => macros.has(name)
 
@@ -174,10 +177,18 @@ class Evaluator {
         return !this.#boolean(node.of, names)
       case "minus":
         return negative(this.run(node.of, names))
-      case "operator": {
-        const apply = this.#host.lenient ? operateLeniently : operate
-        return apply(node.operator, this.run(node.left, names), this.run(node.right, names), this.#spend)
-      }
+      case "operator":
+        return this.#operator(node, names)
+    }
+  }
+
+  #operator({ operator, left, right }: Extract<Node, { type: "operator" }>, names: Bindings | undefined): Value {
+    const apply = this.#host.lenient ? operateLeniently : operate
+    try {
+      return apply(operator, this.run(left, names), this.run(right, names), this.#spend)
+    } catch (error) {
+      if (error instanceof Unmeasured && comparisons.has(operator)) return false
+      throw error
     }
   }
 

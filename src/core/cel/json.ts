@@ -2,7 +2,7 @@
 import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { isA, celString } from "./library/conversions.ts"
 import { isRecord, itemOf, type Type } from "./types.ts"
-import { isFields, isList, listOf, type Fields, type Key, type Value } from "./values.ts"
+import { isFields, isList, listOf, Unmeasured, type Fields, type Key, type Value } from "./values.ts"
 
 /** The CEL value of JSON with a known type. Where the type is "dyn", whole numbers are ints. */
 export function fromJson(json: Json, type: Type): Value {
@@ -45,8 +45,10 @@ class JsonFields implements Fields {
 
   get(key: Key): Value | undefined {
     if (!this.has(key)) return undefined
+    const json = this.json[key] ?? null
+    if (Number.isNaN(json)) throw new Unmeasured(`nothing was measured for ${key}`)
     const type = isRecord(this.#type) ? this.#type.fields[key] : undefined
-    return fromJson(this.json[key] ?? null, type ?? "dyn")
+    return fromJson(json, type ?? "dyn")
   }
 
   *[Symbol.iterator](): Iterator<readonly [Key, Value]> {

@@ -2,6 +2,7 @@
 // - ints and doubles mix (`1 + 1.5`), and so do the items of a literal and the branches of `?:`;
 // - `has(a.b.c)` is false, not an error, when `a.b` is missing;
 // - dividing a double by zero is an error, not infinity;
+// - a field whose value is NaN was not measured, so every comparison with it is false;
 // - `string()` formats any value for a reader, and `int()` accepts "1.5".
 import { formatDuration } from "../base/duration.ts"
 import type { Micros } from "../base/time.ts"

@@ -66,6 +66,12 @@ export class NoValue extends Error {}
 /** The value is still being fetched, so not even `has()` can say whether it exists. */
 export class NoValueYet extends NoValue {}
 
+/**
+ * A number that nothing was measured for, such as a percentile of no requests. Every comparison with it is false, and
+ * anything else that uses it has no value.
+ */
+export class Unmeasured extends NoValue {}
+
 export const noOverload = (): NoValue => new NoValue("no such overload")
 
 export const listOf = (items: readonly Value[]): List => ({ is: "list", items, kind: "atomic", keys: [] })

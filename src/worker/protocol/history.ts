@@ -5,6 +5,7 @@ export { countOverTime, type CountOverTime, type FigureHistory } from "../../wor
 export type { MarkType } from "../../world/cluster/journal/journal.ts"
 export { shifted } from "../../world/history/intervals.ts"
 export {
+  endedRequestCount,
   failedRequestCount,
   type ClusterHistory,
   type Delay,

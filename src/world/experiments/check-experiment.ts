@@ -102,6 +102,7 @@ function numbersOf(run: ExperimentRun | undefined): ReadonlyMap<string, number> 
 
 /** A reader sees only the first seed. A clear difference there must have the same direction with the others. */
 function luckIn(first: CheckedValues, other: CheckedValues): readonly string[] {
+  if ([...first.runs, ...other.runs].some(({ status }) => status === "failed")) return []
   return [...numbersOf(first.runs[0])].flatMap(([label, shown]) => {
     const [difference = 0, ...others] = other.runs.map(
       (run, i) => (numbersOf(run).get(label) ?? 0) - (numbersOf(first.runs[i]).get(label) ?? 0),

@@ -73,7 +73,7 @@ export interface ExperimentRun {
   readonly status: "running" | "done" | "failed"
   /** Why it has failed, or which of its steps and expressions did not work. */
   readonly problems: readonly string[]
-  /** Why a readout or plot never had a value. That can be right, as for an error that did not occur. */
+  /** Why a readout, a plot or a stream of traffic never had a value. That can be right, as for an error that did not occur. */
   readonly unmeasured?: readonly string[]
   /** Absent while the manifests are being applied. */
   readonly history?: ClusterHistory

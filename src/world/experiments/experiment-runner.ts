@@ -1,6 +1,6 @@
 import { World, type WorldCheckpoint } from "../../core/sim/world.ts"
 import { setupOf, HeadlessCluster } from "../cluster/headless-cluster.ts"
-import { warningsOf } from "../scenarios/warnings.ts"
+import { hasFailedStep, warningsOf } from "../scenarios/warnings.ts"
 import { micros, millis, nextOnGrid, type Micros } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Saved } from "../../core/sim/recording.ts"
@@ -11,7 +11,7 @@ import type { WorkLimit } from "../cluster/work-limit.ts"
 import { savedAt } from "../cluster/recording/saved-at.ts"
 import { foldHistory } from "../history/fold.ts"
 import { historyOfRun } from "../history/read-history.ts"
-import type { RunnerState } from "../scenarios/run-state.ts"
+import { idleStreams, type RunnerState } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
 import type { RowSources } from "./authored-rows.ts"
 import type { ExperimentRun, FigureRun, RunEvidence } from "./contract.ts"
@@ -104,10 +104,16 @@ export class ExperimentRunner {
     const runner = this.#runner
     const run = runner && viewScenarioRun(runner, this.#world.now)
     const error = run?.status === "broken" ? run.why : this.#exceededLimit
-    const status = error !== undefined ? "failed" : this.isOver ? "done" : "running"
-    const warnings = status === "done" && runner?.runState ? warningsOf(runner.runState) : []
+    const finished = error === undefined && this.isOver ? runner?.runState : undefined
+    // Without one of its steps, a run shows another experiment, in which nothing may have gone wrong at all.
+    const hasFailed = error !== undefined || (finished !== undefined && hasFailedStep(finished))
+    const status = hasFailed ? "failed" : finished ? "done" : "running"
+    const warnings = finished ? warningsOf(finished) : []
     const texts = warnings.map(({ path, message }) => `${path}: ${message}`)
-    const unmeasured = texts.filter((text) => text.startsWith("experiment."))
+    const unmeasured = [
+      ...texts.filter((text) => text.startsWith("experiment.")),
+      ...(finished ? idleStreams(finished) : []).map((name) => `no request of ${name} ended during the run`),
+    ]
     const result: ExperimentRun = {
       values: chosen.values,
       lines: chosen.lines,
@@ -128,11 +134,12 @@ export class ExperimentRunner {
       history,
       history.traffic,
     )
+    const results = hasFailed ? readouts.map(({ label, unit }) => ({ label, unit, value: null })) : readouts
     const folded = foldHistory(history)
     const lanes = [...folded.lanes, ...[...series.values()].filter((each) => "spans" in each)]
     const plots = [...series.values()].filter((each) => "points" in each)
     return {
-      result: { ...result, readouts, history: { ...folded, lanes, plots } },
+      result: { ...result, readouts: results, history: { ...folded, lanes, plots } },
       sources: { history, series, cpuSpans: this.cpuSpans, bins: (resource) => this.nodeBins(resource) },
     }
   }

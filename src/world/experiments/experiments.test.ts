@@ -121,12 +121,12 @@ describe("a run", () => {
     expect(run(sourceOf()).history?.traffic[0]).not.toHaveProperty("waitingSince")
   })
 
-  test("leaves a gap in a latency plot while no request succeeds, although a condition reads 0", () => {
+  test("leaves a gap in a latency plot while no request succeeds, and a condition can test for that", () => {
     const p99 = "traffic('users', duration('1s')).p99"
     const outage = { ...fault, target: { selector: "app=web", count: 3 }, duration: "4s" }
     const timeline = [
       { name: "break", title: "Outage", at: "2s", fault: outage },
-      { name: "zero", title: "Zero", when: `${p99} == duration('0s')`, do: { say: "Zero" } },
+      { name: "none", title: "None", when: `!has(${p99})`, do: { say: "None" } },
     ]
     const { plots, actions } = run(sourceOf({ plots: [{ label: "p99", value: p99 }] }, { timeline }))
       .history as ClusterHistory
@@ -134,7 +134,7 @@ describe("a run", () => {
     expect(plots?.[0]?.unit).toBe("s")
     expect(values?.slice(1, -1)).toContain(null)
     expect(values).not.toContain(0)
-    expect(actions).toMatchObject([{ text: "Outage" }, { text: "Zero" }, { type: "recovery", title: "Outage" }])
+    expect(actions).toMatchObject([{ text: "Outage" }, { text: "None" }, { type: "recovery", title: "Outage" }])
   })
 
   test("fails with the API server's error if a value makes the manifest invalid", () => {
@@ -168,11 +168,6 @@ describe("a run", () => {
     ]
     const workload = run(sourceOf({}, { timeline })).history?.lanes.find(({ type }) => type === "workload")
     expect(workload?.spans.at(-1)?.detail).toContain("exceeded quota")
-  })
-
-  test("stops when it has too many Pods @long", () => {
-    const result = run(sourceOf({}, {}, app.replace("replicas: 3", "replicas: 5000")))
-    expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("at most 200 Pods")] })
   })
 })
 

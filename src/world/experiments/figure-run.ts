@@ -1,6 +1,6 @@
 // Reduces a run to what its figure shows.
 import type { Drawing } from "../figures/contract.ts"
-import { failedRequestCount, type ClusterHistory } from "../history/contract.ts"
+import { endedRequestCount, failedRequestCount, type ClusterHistory } from "../history/contract.ts"
 import { meanOverTime } from "../history/intervals.ts"
 import type { ExperimentRun, FigurePlan, FigureRun, Result, ResultPlan } from "./contract.ts"
 
@@ -21,13 +21,10 @@ function resultOf(
   history: ClusterHistory,
 ): Result {
   switch (type) {
-    case "failed":
-      return {
-        value: failedRequestCount({
-          ...history,
-          traffic: history.traffic.filter(({ name }) => streams?.includes(name) ?? true),
-        }),
-      }
+    case "failed": {
+      const counted = { ...history, traffic: history.traffic.filter(({ name }) => streams?.includes(name) ?? true) }
+      return { value: endedRequestCount(counted) === 0 ? null : failedRequestCount(counted) }
+    }
     case "readout": {
       const { label: _label, unit: _unit, ...result } = run.readouts[readout] ?? { label, unit: "", value: null }
       return result

@@ -128,5 +128,9 @@ export interface PodStack {
 export const failedRequestCount = ({ traffic }: ClusterHistory): number =>
   traffic.reduce((sum, { failed }) => sum + failed, 0)
 
+/** The requests that have succeeded or failed. Without any, a count of failures says nothing. */
+export const endedRequestCount = ({ traffic }: ClusterHistory): number =>
+  traffic.reduce((sum, { succeeded, failed }) => sum + succeeded + failed, 0)
+
 export const retryCount = ({ traffic }: ClusterHistory): number =>
   traffic.flatMap(({ retries = [] }) => retries).reduce((sum, { failed }) => sum + failed, 0)

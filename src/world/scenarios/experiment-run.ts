@@ -27,17 +27,19 @@ export function takeMeasurements(ctx: RunContext, { duration, measures }: Experi
   const slotOf = (at: number): number => Math.floor(((at - (runState.startedAt ?? 0)) * regularSamples) / duration)
   const hasChanged = ({ expression }: Measure, i: number): boolean => {
     if (expression.type !== "bool" || measurements.size >= samplesMax) return false
-    const result = expression.run({ ...evalContext, omitsEmptyPercentiles: true }, valueIn(evalContext), scenario.fuel)
+    const result = expression.run({ ...evalContext, omitsUnmeasured: true }, valueIn(evalContext), scenario.fuel)
     return "value" in result && result.value !== last?.values[i]
   }
   const isDue = !last || slotOf(context.now) > slotOf(last.at) || measures.some(hasChanged)
   if (!isDue || measures.length === 0) return
   const leftOut: Record<number, Record<string, number>> = {}
-  const values = measures.map(({ expression }, i) => {
+  const values = measures.map(({ type, expression }, i) => {
     const onPercentile = (stream: string, failed: number): void => {
       leftOut[i] = { ...leftOut[i], [stream]: failed }
     }
-    const measuring = { ...evalContext, omitsEmptyPercentiles: true, onPercentile }
+    // A plot of failed requests starts at 0. As a result, that number would say that all went well.
+    const standIns = type === "plot" ? {} : { failed: NaN }
+    const measuring = { ...evalContext, omitsUnmeasured: true, standIns, onPercentile }
     const result = expression.run(measuring, valueIn(evalContext), scenario.fuel)
     if ("error" in result && result.error === samplePending) return last?.values[i] ?? null
     noteResult(runState, expression.path, "error" in result ? result.error : undefined)

@@ -126,15 +126,6 @@ const timeDependent: readonly string[] = [
 /** Whether a condition holds; undefined where it has no value. */
 export const holds = (ctx: RunContext, condition: Condition): boolean | undefined => evaluate(ctx, condition).holds
 
-/** Like `holds`, but the success rate of user traffic counts as 1 until ten requests have finished. */
-export function holdsIgnoringSmallSamples(
-  { evalContext, scenario }: RunContext,
-  condition: Condition,
-): boolean | undefined {
-  const result = condition.run({ ...evalContext, sampleSizeMin: 10 }, valueIn(evalContext), scenario.fuel)
-  return "value" in result ? result.value === true : undefined
-}
-
 /** Whether a result is missing only because a file, log or probe is being read for the first time. */
 export const isPending = ({ error }: Pick<CachedResult, "error">): boolean => error === samplePending
 

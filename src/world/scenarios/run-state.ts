@@ -243,6 +243,13 @@ export function evalContextOf(runState: RunState, reader: ClusterReader, sample:
   }
 }
 
+/** The streams that have started, and of which no request has ended since the clock started or the latest mark. */
+export const idleStreams = ({ traffic, trafficAtMark }: RunState): readonly string[] =>
+  Object.entries(traffic).flatMap(([name, count]) => {
+    const { succeeded, failed } = statsSince(count, trafficAtMark[name])
+    return succeeded + failed === 0 ? [name] : []
+  })
+
 /** The current traffic counts. Returns `before` itself if nothing has changed. */
 export function countsNow(before: RunState["traffic"], flows: ClusterReader["traffic"] = {}): RunState["traffic"] {
   let counts = before
@@ -269,7 +276,7 @@ function statsSince(count: FlowCount, before: FlowCount = zeroCount): TrafficSta
     sent: count.sent - before.sent,
     succeeded: count.answered - before.answered,
     failed: count.failed - before.failed,
-    latencyAt: (permille) => percentile(latency(), permille) ?? (0 as Micros),
+    latencyAt: (permille) => percentile(latency(), permille),
   }
 }
 

@@ -11,16 +11,14 @@ import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
 import { isTooLate } from "./diagnosed.ts"
 import { withFinding } from "./findings/goal-finding.ts"
+import { awaitsRequests, evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
 import { dueSteps, onStepCommandEnded, runStep } from "./timeline.ts"
 import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
 import {
   sendInput,
   endRun,
-  evaluate,
-  evidenceOf,
   runContextOf,
   holds,
-  holdsIgnoringSmallSamples,
   isPending,
   lineName,
   reportProblem,
@@ -311,26 +309,14 @@ function tickWithTasks(ctx: RunContext, list: TaskList, mustPoll: boolean): void
   else if (gradedAt !== never) context.backgroundTimer("turn", gradedAt, { type: "play/turn" })
 }
 
-/**
- * Whether an `Always` or `Never` goal is violated only because the success rate of user traffic is based on very few
- * requests. Without this check, one early failed request would fail the goal permanently. At its deadline, the goal is
- * judged however few requests there were.
- */
-function isViolatedTooEarly(ctx: RunContext, goal: Goal, { openedAt }: GoalState): boolean {
-  const { mode, expect, within } = goal
-  if ((mode !== "Always" && mode !== "Never") || !expect.uses.has("traffic")) return false
-  if (within !== undefined && openedAt !== undefined && ctx.context.now >= plus(openedAt, within)) return false
-  return holds(ctx, expect) === (mode === "Never") && holdsIgnoringSmallSamples(ctx, expect) === (mode === "Always")
-}
-
 function evaluateGoals(ctx: RunContext): void {
   const { runState, scenario, context } = ctx
   for (const goal of scenario.goals) {
     const before = runState.goals.get(goal.name) ?? initialGoalState
     const isOpen = goal.since === undefined ? true : timeOf(runState)(goal.since) !== undefined
     if (!isOpen || isDecided(before)) continue
-    const result = evaluate(ctx, goal.expect)
-    if (isPending(result) || isViolatedTooEarly(ctx, goal, before)) {
+    const result = evaluateGoal(ctx, goal)
+    if (isPending(result) || awaitsRequests(ctx, goal, before, result.holds)) {
       runState.goals.set(goal.name, Object.freeze(opened(before, context.now)))
       continue
     }
@@ -340,7 +326,7 @@ function evaluateGoals(ctx: RunContext): void {
     const advanced = advanceGoal(goal, before, objection ? false : expects, context.now)
     const feedback = objection ?? { why: reason ? textOf(ctx, reason.say) : "", evidence: "" }
     const after = withTest(ctx, goal, { ...advanced, ...feedback })
-    const evidence = after.evidence || (isDecided(after) ? evidenceOf(ctx, goal.expect) : "")
+    const evidence = after.evidence || (isDecided(after) ? evidenceOfGoal(ctx, goal) : "")
     if (!isSameState(before, { ...after, evidence }))
       runState.goals.set(
         goal.name,
@@ -378,7 +364,7 @@ function isComplete(ctx: RunContext): boolean {
     )
   })
   return (
-    isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluate(ctx, goal.expect)))
+    isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluateGoal(ctx, goal)))
   )
 }
 
@@ -393,12 +379,8 @@ function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
   for (const goal of scenario.goals) {
     const before = runState.goals.get(goal.name) ?? initialGoalState
     if (isDecided(before)) continue
-    const judged = finalizeGoal(goal, before, holds(ctx, goal.expect), context.now)
-    const final = withFinalTest(
-      ctx,
-      goal,
-      withPreserve(ctx, goal, { ...judged, evidence: evidenceOf(ctx, goal.expect) }),
-    )
+    const judged = finalizeGoal(goal, before, evaluateGoal(ctx, goal).holds, context.now)
+    const final = withFinalTest(ctx, goal, withPreserve(ctx, goal, { ...judged, evidence: evidenceOfGoal(ctx, goal) }))
     if (!final) return void (runState.ending = verdict)
     runState.goals.set(goal.name, Object.freeze(withFinding(ctx, goal, final)))
   }

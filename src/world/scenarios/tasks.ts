@@ -1,9 +1,10 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
 import { never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import { withFinding } from "./findings/goal-finding.ts"
+import { evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
 import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
 import { withPreserve, withRemarks } from "./preserve/check.ts"
-import { endRun, evaluate, evidenceOf, holds, isPending, textOf, type RunContext } from "./run-context.ts"
+import { endRun, holds, isPending, textOf, type RunContext } from "./run-context.ts"
 import type { RunState } from "./run-state.ts"
 import type { TaskList } from "./script/tasks.ts"
 import { withFinalTest } from "./tests/request-test.ts"
@@ -45,7 +46,7 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
   if (elapsed < 0) return
   const stateOf = (name: string) => runState.goals.get(name) ?? initialGoalState
   for (const goal of scenario.goals.filter(({ name }) => !isDecided(stateOf(name)))) {
-    const answer = evaluate(ctx, goal.expect)
+    const answer = evaluateGoal(ctx, goal)
     // This also starts to read the files that the messages depend on.
     const mistake = goal.unless.find(({ when }) => holds(ctx, when) === true)
     if (elapsed < (isPending(answer) ? samplingMax : samplingTime)) continue
@@ -56,7 +57,7 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
     const why = mistake ? textOf(ctx, mistake.say) : tested.why
     const final =
       tested.state === "passed" ? withPreserve(ctx, goal, tested) : withRemarks(ctx, goal, { ...tested, why })
-    const evidence = final.evidence || evidenceOf(ctx, goal.expect)
+    const evidence = final.evidence || evidenceOfGoal(ctx, goal)
     runState.goals.set(goal.name, Object.freeze({ ...withFinding(ctx, goal, final), evidence }))
   }
   if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return

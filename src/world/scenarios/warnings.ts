@@ -55,6 +55,12 @@ export function warningsOf(runState: RunState): readonly Problem[] {
   ]
 }
 
+/** Whether a step has not done what it says, although it had to. */
+export function hasFailedStep(runState: RunState): boolean {
+  const read = readScenario(runState.script)
+  return "play" in read && read.play.steps.some((step) => !step.mayFail && stepWarning(runState, step) !== undefined)
+}
+
 function trafficWarning({ outside, traffic }: RunState, id: string): string | undefined {
   const isUnanswered = traffic[id]?.answered === 0 && traffic[id].failed > 0
   return isUnanswered

@@ -11,6 +11,11 @@ const worded = { ...plain, says: { 0: "it is instant", unfinished: "it is stuck"
 
 test.each<[string, ResultPlan[], Result[]]>([
   ["No request fails", [failed], [{ value: 0 }]],
+  [
+    "No request completes, and it takes 12 s",
+    [{ ...failed, says: { other: "{} fail" } }, worded],
+    [{ value: null }, { value: 12 }],
+  ],
   ["1 request fails, and it takes 12 s", [failed, worded], [{ value: 1 }, { value: 12 }]],
   ["2 requests fail, and it is stuck", [failed, worded], [{ value: 2 }, { value: 30, isAtLeast: true }]],
   ["2 requests fail, and it is instant", [failed, worded], [{ value: 2 }, { value: 0 }]],

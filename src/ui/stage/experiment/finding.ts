@@ -23,7 +23,10 @@ export const leadingResults = 2
 /** The count of failed requests gives way to the author's readouts if no request ever fails. */
 export function rankResults({ figure }: Experiment, runs: readonly FigureRun[]): readonly RankedResult[] {
   const isIdle = ({ type, readout, goal, index }: RankedResult): boolean =>
-    type === "failed" && readout === undefined && !goal && runs.every(({ results }) => !results[index]?.value)
+    type === "failed" &&
+    readout === undefined &&
+    !goal &&
+    runs.every(({ results }) => (results[index] ?? { value: 0 }).value === 0)
   // Only a run shows whether a plot has numbers. The mean of ready Pods stands in for one that has none.
   const measured = figure.results
     .map((plan, index) => ({ ...plan, index }))
@@ -39,8 +42,10 @@ export function rankResults({ figure }: Experiment, runs: readonly FigureRun[]):
 const ownText = (texts: Readonly<Record<string, string>> = {}, key: string): string | undefined =>
   Object.hasOwn(texts, key) ? texts[key] : undefined
 
-export const settingValueText = ({ labels, unit }: Setting, value: SettingValue): string =>
-  ownText(labels, String(value)) ?? measureText(value, unit)
+/** A choice may be a version, so it is never rounded. */
+export const settingValueText = ({ control, labels, unit }: Setting, value: SettingValue): string =>
+  ownText(labels, String(value)) ??
+  measureText(control === "choices" && typeof value === "number" ? String(value) : value, unit)
 
 /** "periodSeconds 3", "Copies set to 2", "strategy: Recreate", or only the label of a choice. */
 export function settingText(setting: Setting, value: SettingValue = setting.initial): string {
@@ -71,6 +76,7 @@ function wordsFor({ says }: ResultPlan, result: Result | undefined): string | un
 function clauseOf(plan: ResultPlan, result: Result | undefined, isFirst: boolean): string {
   const value = result?.value
   const says = wordsFor(plan, result)
+  if (plan.type === "failed" && value === null) return t(isFirst ? "experiment>noneEnds" : "experiment>andNoneEnds")
   if (!says && plan.type === "failed")
     return value === 0 && isFirst ? t("experiment>noneFails") : t("experiment>fail", { count: Number(value) })
   const text = resultText(plan, result)

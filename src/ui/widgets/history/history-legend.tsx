@@ -3,6 +3,7 @@ import { useId, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { failedRequestsText, requestErrorsText, retriesText } from "../../../messages/history-text.ts"
 import {
+  endedRequestCount,
   failedRequestCount,
   type ClusterHistory,
   type MarkType,
@@ -99,7 +100,9 @@ export function FailedRequests({ history }: { readonly history: ClusterHistory }
   const retries = retriesText(history)
   return (
     <span data-testid="failed-requests" data-count={failedRequestCount(history)}>
-      <strong className={`font-semibold tabular-nums ${errors ? "text-failed" : "text-ready"}`}>
+      <strong
+        className={`font-semibold tabular-nums ${errors ? "text-failed" : endedRequestCount(history) > 0 ? "text-ready" : "text-muted"}`}
+      >
         {failedRequestsText(history)}
       </strong>
       {errors && <span className="text-small text-muted"> ({errors})</span>}

@@ -19,10 +19,11 @@ export interface EvalContext {
   readonly timeOf: (name: string) => Micros | undefined
   readonly answerTo: (id: string) => string | undefined
   readonly traffic: (flow: string) => TrafficStats | undefined
-  /** A success rate is 1 until this many requests have finished. The default is 1. */
+  /** Until this many requests have ended, a stream counts as flawless: its success rate is 1. The default is 0. */
   readonly sampleSizeMin?: number
-  /** Whether percentiles have no value while no request has succeeded. Otherwise they are 0, which goals rely on. */
-  readonly omitsEmptyPercentiles?: boolean
+  readonly standIns?: StandIns
+  /** Whether `traffic()` lacks the fields that would be NaN, so that a comparison with one has no value either. */
+  readonly omitsUnmeasured?: boolean
   /** Called when a percentile is read, with the failed requests that it leaves out. */
   readonly onPercentile?: (stream: string, failed: number) => void
   /** Called with a description of each selector, and whether it matched anything. */
@@ -38,6 +39,14 @@ export interface EvalContext {
   readonly params: Readonly<Record<string, Json>>
 }
 
+/** What `traffic()` gives where no request backs a field. By default, `failed` is 0 and the others are NaN. */
+export interface StandIns {
+  readonly failed?: number
+  readonly success?: number
+  /** For the percentiles, in microseconds. */
+  readonly latency?: number
+}
+
 /**
  * The request counts of a stream of user traffic since the latest of three times: the start of the stream, the start of
  * the scenario's clock, and the latest mark.
@@ -46,6 +55,6 @@ export interface TrafficStats {
   readonly sent: number
   readonly succeeded: number
   readonly failed: number
-  /** The response latency at a percentile given in thousandths; 0 without responses. */
-  readonly latencyAt: (permille: number) => Micros
+  /** The response latency at a percentile given in thousandths; undefined without responses. */
+  readonly latencyAt: (permille: number) => Micros | undefined
 }

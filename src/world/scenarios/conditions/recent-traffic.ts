@@ -1,5 +1,5 @@
 import type { Json } from "../../../core/base/json.ts"
-import { minutes, type Micros } from "../../../core/base/time.ts"
+import { minutes } from "../../../core/base/time.ts"
 import { NoValue } from "../../../core/cel/values.ts"
 import {
   addToSlot,
@@ -36,7 +36,7 @@ export function recentTraffic(
       const counts: Record<number, number> = {}
       for (const { latency } of buckets)
         for (const [slot, count] of Object.entries(latency)) addToSlot(counts, Number(slot), count)
-      return percentile(counts, permille) ?? (0 as Micros)
+      return percentile(counts, permille)
     },
   }
 }

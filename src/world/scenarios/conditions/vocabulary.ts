@@ -30,7 +30,7 @@ import {
 import { accessFunctions } from "./access.ts"
 import { gitFunctions } from "./git.ts"
 import { sampledFunctions } from "./sampled.ts"
-import { recentTraffic } from "./recent-traffic.ts"
+import { trafficFunctions } from "./traffic.ts"
 import { workloadFunctions } from "./workloads.ts"
 import type { EvalContext } from "./eval-context.ts"
 import type { EtcdReader } from "./cluster-reader.ts"
@@ -45,10 +45,6 @@ const settings: Readonly<Record<string, Micros>> = {
   crashLoopBackoffMax: backoffMax,
 }
 
-const trafficType: RecordType = {
-  name: "traffic",
-  fields: { sent: "int", succeeded: "int", failed: "int", success: "double", p50: "duration", p99: "duration" },
-}
 const etcdType: RecordType = {
   name: "etcd",
   fields: { members: "int", healthy: "int", leader: "string", term: "int", revision: "int" },
@@ -243,42 +239,7 @@ const functions: Vocabulary<EvalContext>["functions"] = {
         .map((event) => eventFacts.of(event, now)),
     ),
   },
-  traffic: {
-    takes: ["string", "duration"],
-    optional: 1,
-    gives: trafficType,
-    run: (
-      { traffic, reader, sampleSizeMin = 1, omitsEmptyPercentiles, onPercentile },
-      flowName = "",
-      window,
-    ): Json | NoValue => {
-      const name = asText(flowName)
-      const flow = window === undefined ? traffic(name) : recentTraffic(reader, name, window)
-      if (!flow) return new NoValue(`no traffic named ${name} has started`)
-      const { sent, succeeded, failed, latencyAt } = flow
-      const finished = succeeded + failed
-      if (finished === 0 && window !== undefined) return new NoValue(`no request of ${name} ended in that time`)
-      const success = finished < sampleSizeMin ? 1 : succeeded / finished
-      if (succeeded === 0 && omitsEmptyPercentiles) return { sent, succeeded, failed, success }
-      const percentileAt = (permille: number): number => {
-        onPercentile?.(name, failed)
-        return latencyAt(permille)
-      }
-      // Getters, so that percentiles are computed only when they are read.
-      return {
-        sent,
-        succeeded,
-        failed,
-        success,
-        get p50() {
-          return percentileAt(500)
-        },
-        get p99() {
-          return percentileAt(990)
-        },
-      }
-    },
-  },
+  ...trafficFunctions,
   answer: { takes: ["string"], gives: "string", run: ({ answerTo }, id = "") => answerTo(asText(id)) ?? "" },
   happened: { takes: ["string"], gives: "bool", run: ({ timeOf }, mark = "") => timeOf(asText(mark)) !== undefined },
   since: {

@@ -1,5 +1,5 @@
 // Statements about a value that differs from the expected one.
-import { nameOf, textAt } from "../../../core/base/json-path.ts"
+import { nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { equalJson, isObject } from "../../../core/base/json.ts"
 import type { Culprit } from "../../../core/cel/culprits.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
@@ -153,8 +153,10 @@ function percentileStatement(
   actual: Part,
   should: string | undefined,
 ): Statement | undefined {
+  if (numberAt(call.json, "succeeded") === 0)
+    return { ...trafficOutcome(ctx, call), details: ["Without a successful request, there is no response time."] }
   const statement = valueStatement(ctx, actual, should)
-  const failed = isObject(call.json) ? Number(call.json["failed"]) : 0
+  const failed = numberAt(call.json, "failed")
   if (!statement || failed === 0) return statement
   return { ...statement, details: [`That does not count ${failed} failed ${failed === 1 ? "request" : "requests"}.`] }
 }

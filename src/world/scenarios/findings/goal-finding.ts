@@ -2,6 +2,7 @@
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import type { ClusterReader } from "../conditions/cluster-reader.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
+import { standInsOf } from "../goal-condition.ts"
 import type { GoalState } from "../goals.ts"
 import type { RunContext } from "../run-context.ts"
 import { evalContextOf, sampleKey, type RunState } from "../run-state.ts"
@@ -17,11 +18,10 @@ type Run = Pick<RunContext, "runState" | "reader">
 export const passiveContext = ({ runState, reader }: Run): EvalContext =>
   evalContextOf(runState, reader, (machine, task) => runState.samples.get(sampleKey(machine, task))?.result)
 
-function currentFinding(run: Run, { name, expect, mode }: Goal): Finding | undefined {
-  return (
-    findingFrom(statementsOn(passiveContext(run), expect, mode !== "Never")) ??
-    run.runState.tests.get(name)?.result?.finding
-  )
+function currentFinding(run: Run, goal: Goal): Finding | undefined {
+  const { name, expect, mode } = goal
+  const context = { ...passiveContext(run), standIns: standInsOf(goal) }
+  return findingFrom(statementsOn(context, expect, mode !== "Never")) ?? run.runState.tests.get(name)?.result?.finding
 }
 
 /** A goal that has just failed keeps its finding, because the cluster goes on changing. */

@@ -2,6 +2,7 @@
 import { formatDuration } from "../../../core/base/duration.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { millis, seconds } from "../../../core/base/time.ts"
+import { Unmeasured } from "../../../core/cel/values.ts"
 import type { Labels } from "../../../core/promql/labels.ts"
 import type { RunningPrometheus } from "../../../kubernetes/monitoring/contract.ts"
 import type { EvalContext } from "../conditions/eval-context.ts"
@@ -33,7 +34,10 @@ export function metricStatement(
       details: [...missingMetrics(monitoring, argument), ...downTargets(monitoring)],
     }
   if (comparison && accessOf(comparison.actual)?.key === "value")
-    return { found: `${query} returns ${shown(comparison.actual)}`, should: expectation(comparison) }
+    return {
+      found: `${query} returns ${comparison.actual.error instanceof Unmeasured ? "NaN" : shown(comparison.actual)}`,
+      should: expectation(comparison),
+    }
   return { found: `${query} returns ${call.items.length} series`, rejected: 1, details: downTargets(monitoring) }
 }
 

@@ -90,8 +90,9 @@ function missingService(ctx: EvalContext, host: string, ownNamespace: string, ou
 
 /** How the requests that a call of `traffic` counts have fared. */
 export function trafficOutcome({ reader }: EvalContext, call: Part): Statement {
-  const counts = isObject(call.json) ? call.json : {}
-  const [failed, succeeded] = [numberAt(counts, "failed"), numberAt(counts, "succeeded")]
+  const [count, succeeded] = [numberAt(call.json, "failed"), numberAt(call.json, "succeeded")]
+  // Any other number is a stand-in for a stream without requests.
+  const failed = Number.isFinite(count) ? count : 0
   const target = reader.traffic?.[stringArguments(call)[0] ?? ""]?.target
   const host = target?.type === "address" ? target.address : (target?.name ?? "")
   const to = host && ` to ${code(host.replace(/(\.default)?\.svc\..*/, ""))}`

@@ -61,12 +61,13 @@ export function IncidentDebrief({ scenarioRun, diagnosis }: Props): ReactNode {
       </div>
     )
   const named = choices.flatMap(({ text, correct }) => (correct ? [`${text}.`] : [])).join(" ")
+  const requestCount = requests.answered + requests.failed
   const prevention = causes.flatMap((cause) => cause.prevention ?? []).join(" ")
   return (
     <div className="grid grid-cols-1 gap-3" data-testid="incident-debrief">
       <output>
         <strong>{t(diagnosed ? "incident>right" : "incident>wrong")}</strong> {named}{" "}
-        {t("incident>lost", { count: requests.failed, all: requests.answered + requests.failed })}
+        {requestCount > 0 && t("incident>lost", { count: requests.failed, all: requestCount })}
         <span className="sr-only"> {speechText("run>debrief")}</span>
       </output>
       <ButtonRow>

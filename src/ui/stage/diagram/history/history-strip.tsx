@@ -1,5 +1,6 @@
 import { ChartGantt, X } from "lucide-react"
 import { type ReactNode, useEffect } from "react"
+import { failedRequestsText } from "../../../../messages/history-text.ts"
 import { failedRequestCount, type Lane } from "../../../../worker/protocol/history.ts"
 import { showView, useDiagramView } from "../../../view-state/diagram-view.ts"
 import { HistoryChart } from "../../../widgets/history/history-chart.tsx"
@@ -79,7 +80,7 @@ function Strip({ isInteractive }: Props): ReactNode {
         </div>
         {plot && <AlertReading plot={plot} at={playhead ?? history.until} />}
         <p className={`font-semibold ${failedRequestCount(history) > 0 ? "text-failed" : "text-muted"}`}>
-          {history.traffic.length > 0 && t("history>lost", { count: failedRequestCount(history) })}
+          {failedRequestsText(history, "lost")}
         </p>
         {mark && (
           <ul className="hidden text-muted @min-[600px]/diagram:block">

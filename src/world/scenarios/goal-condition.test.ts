@@ -1,0 +1,73 @@
+import { expect, test } from "vitest"
+import type { JsonObject } from "../../core/base/json.ts"
+import { shop } from "../../dev/testing/scenario-fixtures.ts"
+import { validScript } from "../../dev/testing/valid-script.ts"
+import { BatchRunner } from "../cluster/batch-runner.ts"
+import { defaultTopology } from "../cluster/topology.ts"
+import { findingOf } from "./findings/goal-finding.ts"
+import { readerOfKernel } from "../cluster/cluster-reader.ts"
+import type { RunnerState } from "./run-state.ts"
+
+const runner = new BatchRunner(defaultTopology)
+const recent = "traffic('users', duration('3s'))"
+
+/** The mode and condition of a goal, and how it should end. */
+type Row = readonly [mode: string, expect: string, state: "passed" | "failed"]
+
+function expectGoals(rps: number, timeline: readonly JsonObject[], rows: readonly Row[]): readonly string[] {
+  const goals = rows.map(([mode, condition], i) => ({
+    name: `goal-${i}`,
+    mode,
+    expect: condition,
+    ...(mode !== "AtEnd" && { within: "12s" }),
+  }))
+  const traffic = [{ name: "users", to: "svc/web", rps }]
+  const script = validScript({ manifests: [{ name: "shop.yaml", text: shop }], traffic, timeline, goals })
+  const { scenarioRun, kernel } = runner.run(script, 1)
+  expect(scenarioRun.goals.map(({ mode, text, state }) => [mode, text, state])).toEqual(rows)
+  const { runState } = kernel.inspect("director")[0] as RunnerState
+  return goals.map(({ name }) => (runState && findingOf(runState, readerOfKernel(kernel), name)?.text) ?? "")
+}
+
+test("while every request fails, a percentile is neither low nor high", () => {
+  const timeline = [{ name: "remove", at: "2s", do: { kubectl: "scale deployment/web --replicas=0" } }]
+  const [finding] = expectGoals(5, timeline, [
+    ["AtEnd", `${recent}.p99 < duration('200ms')`, "failed"],
+    ["AtEnd", `${recent}.p50 > duration('200ms')`, "failed"],
+    ["AtEnd", `${recent}.p99 >= duration('0s')`, "failed"],
+    ["AtEnd", `${recent}.p99.getMilliseconds() * 2 <= 400`, "failed"],
+    ["AtEnd", `[duration('1ms'), ${recent}.p99].max() < duration('200ms')`, "failed"],
+    ["AtEnd", `!(${recent}.p99 < duration('200ms')) && !has(${recent}.p50)`, "passed"],
+    ["AtEnd", "traffic('users').p99 < duration('200ms')", "passed"],
+    ["Always", `${recent}.p99 < duration('200ms')`, "failed"],
+    ["Never", `${recent}.p99 > duration('200ms')`, "failed"],
+  ])
+  expect(finding).toMatch(/^(\d+) of \1 recent requests to `web` failed.*no response time/)
+})
+
+test("a stream without requests meets no goal about its failures, success rate or latency", () => {
+  const [finding] = expectGoals(
+    1,
+    [{ name: "stop", at: "0s", do: { traffic: { name: "users", rps: 0 } } }],
+    [
+      ["AtEnd", "traffic('users').failed == 0", "failed"],
+      ["AtEnd", "traffic('users').success > 0.9", "failed"],
+      ["Eventually", "traffic('users').success > 0.9", "failed"],
+      ["Always", "traffic('users').failed <= 3", "failed"],
+      ["Always", "traffic('users').p99 < duration('1s')", "failed"],
+      ["Never", "traffic('users').failed > 0", "failed"],
+      ["Never", "traffic('users').success < 0.9", "failed"],
+      ["AtEnd", "traffic('users').sent == 0", "passed"],
+    ],
+  )
+  expect(finding).toBe("No request to `web` has been answered.")
+})
+
+test("the wait for the first response neither violates a goal, nor counts as an outage that has ended", () => {
+  const timeline = [{ name: "remove", at: "5s", do: { kubectl: "scale deployment/web --replicas=0" } }]
+  expectGoals(1, timeline, [
+    ["Eventually", "traffic('users').success > 0.9", "failed"],
+    ["Always", "traffic('users').p99 < duration('1s')", "passed"],
+    ["Never", "traffic('users').p99 > duration('1s')", "passed"],
+  ])
+})
