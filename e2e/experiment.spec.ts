@@ -135,6 +135,20 @@ for (const [name, attributes] of Object.entries({
     expect(seen).toEqual({ warnings: [], heavy: [] })
   })
 
+test("the choice 1.30 keeps its digits on its button, and in its run", async ({ page }) => {
+  const files = ["tag.yaml", "tag-app.yaml"].map((name) => [
+    name,
+    readFileSync(`e2e/inputs/experiments/${name}`, "utf8"),
+  ])
+  const figure = await openFigure(
+    page,
+    '<orrery-cluster experiment="tag.yaml"></orrery-cluster>',
+    Object.fromEntries(files),
+  )
+  await figure.getByText("1.30", { exact: true }).first().click()
+  await expect(figure.getByTestId("finding")).toContainText("nginx:1.30")
+})
+
 test("a figure follows lang and theme", async ({ page }) => {
   await page.route("**/experiment.html", async (route) => {
     const html = await (await route.fetch()).text()

@@ -85,3 +85,11 @@ test("a pass after ending the fault with the instructor tools is not saved @long
   await expect(page.getByTestId("verdict")).toContainText("Not saved in your progress")
   expect(await page.evaluate(() => localStorage.getItem("orrery.progress.v2") ?? "")).not.toContain('"silence"')
 })
+
+test("a drill's goal does not show as passing before its fault has had an effect", async ({ page }) => {
+  await page.goto("/?scenario=not-ready")
+  await page.getByTestId("play-scenario").click()
+  const standing = page.getByTestId("standing")
+  await expect(standing).toContainText("No symptoms at the moment")
+  await expect(standing).toContainText("Not yet")
+})
