@@ -78,7 +78,13 @@ export type Destination =
       readonly ifMissing?: Destination
     }
   /** A link or a file, which is saved under `id`. With a `title`, it opens in the sandbox, whatever it runs. */
-  | { readonly type: "recording"; readonly id: string; readonly source: Source; readonly title?: string }
+  | {
+      readonly type: "recording"
+      readonly id: string
+      readonly source: Source
+      readonly title?: string
+      readonly ifRefused?: Destination
+    }
   /** Moves a cluster from another tab to this one. */
   | { readonly type: "take-over"; readonly id: string }
   /** Gives up the current cluster, because another tab has asked for it. */

@@ -92,6 +92,8 @@ export type WorkerRequest =
       readonly from: Source
       readonly snapshot?: SnapshotBytes | undefined
     }
+  /** Asks whether `open` could read this source. It needs no world, and disturbs none. */
+  | { readonly type: "source/check"; readonly id: number; readonly from: Source }
   /** `mayEndRun` says that the user has confirmed a fast-forward past the policy's `fastUntil`. */
   | { readonly type: "pace"; readonly playing: boolean; readonly speed: number; readonly mayEndRun?: boolean }
   | { readonly type: "step" }
@@ -649,6 +651,13 @@ export interface Failed {
   readonly retry?: OpeningRequest
 }
 
+export interface SourceChecked {
+  readonly type: "source/check"
+  readonly id: number
+  /** Why the source cannot be opened, if it cannot. */
+  readonly why?: Refused["why"]
+}
+
 export type OpeningRequest = Extract<WorkerRequest, { readonly type: "boot" | "open" }>
 
 /** A recording for a file or link: enough to replay the whole history, with a hash to verify it. */
@@ -677,6 +686,7 @@ interface Changed {
 export type WorkerResponse =
   | Booted
   | Opened
+  | SourceChecked
   | Frame
   | Output
   | Checked

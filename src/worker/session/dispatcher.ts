@@ -14,11 +14,15 @@ import { prepareOpening } from "./opening.ts"
 import { Preload } from "./preload.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
 import type { ExperimentRequest } from "../protocol/experiment.ts"
+import type { Refused } from "../protocol/refusal.ts"
 import { Experiments } from "./experiments.ts"
 
 const isLessonRequest = (request: WorkerRequest): request is LessonRequest => /^(lesson|scenario)\//.test(request.type)
 const isExperimentRequest = (request: WorkerRequest): request is ExperimentRequest =>
   request.type.startsWith("experiment/")
+
+const whyUnreadable = (problem: string): Refused["why"] =>
+  because(needsNewerRelease(problem) ? "world/newer" : "problem", { problem })
 
 /**
  * The entry point for the page's requests. It opens simulated clusters (worlds) one at a time and forwards other
@@ -39,6 +43,7 @@ export class Dispatcher {
   dispatch(request: WorkerRequest): void {
     // Requests that list or parse lessons and scenarios need no world, so they are answered at once.
     if (isLessonRequest(request)) return this.#read(request)
+    if (request.type === "source/check") return void this.#checkSource(request)
     if (isExperimentRequest(request)) return void this.#experiments.handle(request)
     this.#session = this.#session.then((session) => {
       if (request.type === "boot") return this.#boot(request, session)
@@ -72,6 +77,12 @@ export class Dispatcher {
     } catch (error) {
       this.#env.respond({ type: "refused", id: request.id, why: because("problem", { problem: String(error) }) })
     }
+  }
+
+  async #checkSource({ type, id, from }: Extract<WorkerRequest, { type: "source/check" }>): Promise<void> {
+    // `open` reports what reading throws, because it can offer to repeat a failed download.
+    const read = await readSource(from).catch(() => undefined)
+    this.#env.respond({ type, id, ...(read && !read.ok && { why: whyUnreadable(read.error) }) })
   }
 
   async #boot(
@@ -128,8 +139,7 @@ export class Dispatcher {
         const options = { ...savedWorldOptions(saved), openingId: id, snapshot: isOwn ? snapshot : undefined }
         return this.#replace(await Session.open(this.#env, options, opening), before)
       }
-      const why = because(needsNewerRelease(read.error) ? "world/newer" : "problem", { problem: read.error })
-      this.#env.respond({ type: "refused", id, why, unopened: true })
+      this.#env.respond({ type: "refused", id, why: whyUnreadable(read.error), unopened: true })
     } catch (error) {
       if (this.#offersRetry(error, request)) return before
       this.#env.respond({ type: "refused", id, why: because("problem", { problem: String(error) }), unopened: true })

@@ -5,7 +5,7 @@ import type { ExperimentRequest } from "../protocol/experiment.ts"
 /** A request that needs an open simulated cluster (a world). */
 export type WorldRequest = Exclude<
   WorkerRequest,
-  { readonly type: "boot" | "open" | "preload" | "what-if/cancel" } | LessonRequest | ExperimentRequest
+  { readonly type: "boot" | "open" | "preload" | "source/check" | "what-if/cancel" } | LessonRequest | ExperimentRequest
 >
 
 export type RequestOf<Type extends WorldRequest["type"]> = Extract<WorldRequest, { readonly type: Type }>

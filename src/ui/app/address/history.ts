@@ -27,6 +27,8 @@ let latest: object | undefined
 let leftScreen: Screen | undefined
 /** What the current entry showed when it was last written; undefined while its address is being opened. */
 let written: Screen | undefined
+/** What the address asks for, until its navigation begins. */
+let addressed: Destination | undefined
 
 /** Opens the page's address, and follows Back and Forward from then on. Resolves when the address has opened. */
 export function startHistory(): Promise<unknown> {
@@ -34,6 +36,10 @@ export function startHistory(): Promise<unknown> {
     if (state.pending && state.pending !== before.pending) {
       latest = state.pending
       leftScreen = before.screen
+      if (state.pending.request === addressed) {
+        entryOwner = latest
+        written = addressed = undefined
+      }
     } else if (state.overlay !== before.overlay) latest = state
     scheduleWrite()
   })
@@ -50,11 +56,11 @@ export function startHistory(): Promise<unknown> {
   }
 
   const destination = addressedDestination()
-  const inQuery = destinationOf(location.search)
-  // If the fragment is no link, this request opens in its place.
-  if (destination.type === "recording" && inQuery.type !== "default") void navigate(inQuery)
   const isWelcome = isNewcomer() && (destination.type === "default" || destination.type === "lesson")
   setWelcome(isWelcome)
+  // If the fragment is no link, the rest of the address opens.
+  if (destination.type === "recording")
+    return openAddress({ ...destination, ifRefused: destinationOf(location.search) })
   if (destination.type !== "default") return openAddress(destination)
   return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
 }
@@ -90,10 +96,11 @@ function addressedDestination(): Destination {
 }
 
 function openAddress(destination: Destination, overlay = overlayOf(location.search)): Promise<boolean> {
+  addressed = destination
   const opening = navigate(destination)
   if (overlay && destination.type !== "recording") void navigate({ overlay })
+  // If this is a link that is refused, the navigation in progress goes on, and takes its entry.
   entryOwner = latest
-  written = undefined
   return opening
 }
 
@@ -111,7 +118,9 @@ function hasOwnScreen({ screen, pending }: NavigationState): boolean {
 
 function write(): void {
   const current = navigation.getState()
-  const { screen, overlay } = current
+  const { screen, overlay, undecided } = current
+  // The address may hold a link that is being checked.
+  if (undecided > 0) return
   const entry = overlay || hasOwnScreen(current) ? entryOf(current) : undefined
   if (!entry) return
   // Back must not return to an exam's start page.

@@ -102,7 +102,7 @@ const action = fc.record({
   delay: fc.constantFrom("none", "storage", "download", "replay", "one answer", "two answers", "everything"),
 })
 
-/** The refusal of the second link repeats the request for the first, whose cluster has gained a command. */
+/** The second link is refused after the cluster of the first has gained a command. */
 const commandBetweenLinks = [
   { type: "link", which: 0, delay: "storage" },
   { type: "cut link", which: 0, delay: "two answers" },

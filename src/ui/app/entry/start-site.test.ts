@@ -9,6 +9,7 @@ import type { World } from "../../cluster/engine/world.ts"
 import { FakeBrowser, savedCluster, withInputs } from "../../cluster/fixtures/fake-browser.ts"
 import { fakeDatabases } from "../../cluster/fixtures/fake-databases.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
+import { exampleNames } from "../../tools/editor/example-names.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
 
 vi.mock("../../platform/site-data.ts", () => ({ loadSiteData: async () => ({ courses: [], drills: [] }) }))
@@ -67,6 +68,7 @@ async function loadPage(stored?: SavedCluster) {
     openFile: (text: string) => page.go(modules.recordingFrom({ type: "file", text })),
     /** Answers the saves that the page waits for, if the test does not care what they hold. */
     refuseSaves: () => page.respond(...page.sent("save").map((save) => ({ ...save, ...refused }))),
+    answerCheck: (why?: object) => page.respond({ ...page.sent("source/check").at(-1), why }),
     sent: (type: string) => engine.requests.filter((request) => request.type === type),
     show: (state: object): void => modules.world.setState(state as Partial<World>),
     async respond(...responses: readonly object[]): Promise<void> {
@@ -346,37 +348,49 @@ describe("opening", () => {
     await page.clusterStore.put(savedCluster("chosen"))
     page.openCluster("chosen")
     browser.history.enterFragment("#cut")
-    await page.refuseSaves()
-    await page.respond(refused, booted, opened)
+    await page.answerCheck(refused.why)
+    await page.respond(booted, opened)
     expect(page.state()).toMatchObject({ id: "chosen", notice: { say: "unreadable" } })
     expect([await page.clusterStore.backups(), browser.location.hash]).toEqual([[], ""])
   })
 
-  test("a link that a bad file interrupts is replayed once, and still applies its view", async () => {
+  test("a link that a bad file follows is replayed once, and still applies its view", async () => {
     const page = await loadPage()
     browser.history.enterFragment("#link")
     await pass()
-    const id = page.engine.openingId
     await page.openFile("bad")
-    await page.respond({ ...booted, id }, refused, { ...opened, id, view: { selection: "Pod/a" } })
-    expect(page.sent("open")).toMatchObject(["link", "file"].map((type) => ({ from: { type } })))
+    await page.respond(booted)
+    await page.answerCheck(refused.why)
+    await page.respond({ ...opened, view: { selection: "Pod/a" } })
+    expect(page.sent("open")).toMatchObject([{ from: { type: "link" } }])
     expect(page.settings.getState().selection).toBe("Pod/a")
     expect(page.state()).toMatchObject({ pending: undefined, notice: { say: "unreadable" } })
   })
 
-  test("an interrupted link is not replayed over its cluster when another tab has that open", async () => {
+  const creating: readonly Destination[] = [
+    { type: "new-cluster", seed: 2, topology: {} },
+    { type: "example", name: exampleNames[0], applies: false },
+  ]
+  test.each(creating)("a bad link or a withdrawn request lets $type create its one cluster", async (destination) => {
     const page = await loadPage()
-    const link = page.recordingFrom({ type: "link", link: "#link" })
-    await page.go(link)
-    const id = page.engine.openingId
-    await page.openFile("bad")
-    await page.respond({ ...refused, id })
+    await page.go(destination)
+    await vi.dynamicImportSettled()
+    browser.history.enterFragment("#cut")
+    await page.answerCheck(refused.why)
+    expect(await page.navigate(Promise.resolve(undefined))).toBe(false)
+    await page.respond(booted)
+    expect([page.sent("boot").length, page.isNavigating(), browser.location.hash]).toEqual([2, false, ""])
+  })
+
+  test("a request that fails after it has aborted another does not repeat that one", async () => {
+    const page = await loadPage()
+    await page.go({ type: "new-cluster", seed: 2, topology: {} })
+    await page.go({ type: "cluster", id: "deleted" })
+    await page.respond(booted)
     await page.refuseSaves()
-    browser.locks.add(`orrery/${link.id}`)
-    await page.respond(refused)
-    await pass(5_000)
-    expect(page.sent("open")).toHaveLength(2)
-    expect(page.state().screen).toMatchObject({ type: "other-tab", cluster: link.id })
+    await page.answerSave()
+    expect([page.sent("boot").length, page.isNavigating()]).toEqual([2, false])
+    expect(page.world.getState().refused?.message).toMatch(/deleted/)
   })
 
   test("an address whose fragment is no link falls back to its query", async () => {

@@ -12,7 +12,7 @@ import { showTab } from "../../view-state/settings.ts"
 import { routeCurrentRun, routeNewCluster, routeSandbox, routeSavedCluster } from "./clusters.ts"
 import { courseStart, lastVisit } from "./last-visit.ts"
 import { routeHandOver, routeTakeOver } from "./other-tabs.ts"
-import { routeRecording } from "./recording.ts"
+import { isUnreadable, routeRecording } from "./recording.ts"
 
 async function open(destination: Destination, context: RouteContext): Promise<SettledScreen> {
   const { signal, show, redirect } = context
@@ -80,6 +80,7 @@ const continuesLesson = (shown: Screen, { id, restart }: DestinationOf<"lesson">
 
 export const routes: Router = {
   open,
+  isRefused: (destination) => (destination.type === "recording" ? isUnreadable(destination) : undefined),
   async recover(error, { signal, redirect }) {
     // The catalog clears the error when it arrives.
     await loadLibrary()

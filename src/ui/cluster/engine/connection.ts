@@ -31,12 +31,13 @@ import type {
   WorkerRequest,
   OpeningRequest,
   Peeked,
+  SourceChecked,
 } from "../../../worker/protocol/protocol.ts"
 import type { DraftFiles, DraftInspected, SolutionWritten } from "../../../worker/protocol/builder.ts"
 import type { Coached, CoachQuestion } from "../../../worker/protocol/coach.ts"
 import type { ExamResult } from "../../../worker/protocol/grading.ts"
 import type { FailureImpactResponse, FailureImpactRequest } from "../../../worker/protocol/failure-impact.ts"
-import type { Compared, Explained, Saved, SaveResponse } from "../../../worker/protocol/time.ts"
+import type { Compared, Explained, Saved, SaveResponse, Source } from "../../../worker/protocol/time.ts"
 import type { RequestsListed, RequestsQuery } from "../../../worker/protocol/request-path.ts"
 import type { Catalog, Files } from "../../../teaching/lessons/contract.ts"
 import type { Question } from "../../../teaching/why/contract.ts"
@@ -153,6 +154,10 @@ export const sendShare = (view: JsonObject, withoutNotes: boolean, compared?: nu
 
 /** Replaces the open simulation (the world). If the engine refuses, the open one stays. */
 export const sendOpening = (request: OpeningRequest): void => handle?.send(request)
+
+/** Asks whether a link, a file or a save can be read, without affecting the world. */
+export const checkSource = async (from: Source): Promise<SourceChecked | undefined> =>
+  handle && pendingRequests.request(handle, (id) => ({ type: "source/check", id, from }))
 
 /** Asks for a frame now, instead of at the next poll. */
 export const requestFrame = (): void => frameScheduler.soon()
@@ -517,6 +522,7 @@ function onMessage(response: WorkerResponse): void {
     case "explained":
     case "requests":
     case "replayed":
+    case "source/check":
     case "lesson/listed":
     case "lesson/read":
     case "scenario/read":

@@ -20,11 +20,13 @@ import type {
   WorkerRequest,
   Output,
   Peeked,
+  SourceChecked,
   TerminalOutput,
 } from "../../../worker/protocol/protocol.ts"
 import type { ResultResponse } from "../../../worker/protocol/grading.ts"
 import type { FailureImpactResponse } from "../../../worker/protocol/failure-impact.ts"
 import type { Compared, Explained, SaveResponse } from "../../../worker/protocol/time.ts"
+import { needsNoWorld } from "../../../worker/protocol/needs-no-world.ts"
 import { randomId } from "../../platform/random-id.ts"
 import type { WhatIfListed, WhatIfStarted } from "../../../worker/protocol/what-if.ts"
 
@@ -75,6 +77,7 @@ interface Replies {
   readonly panels: PanelsRead
   readonly result: ResultResponse
   readonly save: SaveResponse
+  readonly "source/check": SourceChecked
   readonly "lesson/list": Listed
   readonly "lesson/read": LessonRead
   readonly "scenario/read": ScenarioRead
@@ -159,7 +162,7 @@ export class PendingRequests {
     return new Promise((end) => {
       const request = createRequest(id)
       this.#pending.set(id, {
-        ofWorld: !/^(save$|lesson\/|scenario\/)/.test(request.type),
+        ofWorld: request.type !== "save" && !needsNoWorld(request.type),
         end: end as (reply: Reply | undefined) => void,
       })
       engine.send(request)
@@ -178,7 +181,7 @@ export class PendingRequests {
 
   /**
    * Ends running commands and pending requests because the world was replaced or has failed. Save requests stay pending
-   * because the engine still answers them. Lesson and scenario requests stay pending because they need no world.
+   * because the engine still answers them. So do the requests that need no world.
    */
   abandon(): void {
     this.#abandon(({ ofWorld }) => ofWorld)

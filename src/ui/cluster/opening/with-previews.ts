@@ -1,4 +1,5 @@
 import type { EngineHandle, WorkerRequest, WorkerResponse } from "../../../worker/protocol/protocol.ts"
+import { needsNoWorld } from "../../../worker/protocol/needs-no-world.ts"
 import { createStore } from "zustand/vanilla"
 import type { OpeningId } from "../../../worker/protocol/time.ts"
 
@@ -10,7 +11,7 @@ const actionRequests: ReadonlySet<WorkerRequest["type"]> = new Set(["act", "run"
 
 /** The responses that still matter after their world has been replaced. */
 const outlastsWorld = ({ type }: WorkerResponse): boolean =>
-  /^(lesson\/|scenario\/|experiment\/|saved$|snapshot$|refused$)/.test(type)
+  needsNoWorld(type) || /^(experiment\/|saved$|snapshot$|refused$)/.test(type)
 
 /**
  * Answers the request for a prepared cluster at once, with what the engine answered at build time. The page shows that

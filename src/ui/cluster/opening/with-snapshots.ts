@@ -1,4 +1,5 @@
 import type { EngineHandle } from "../../../worker/protocol/protocol.ts"
+import { needsNoWorld } from "../../../worker/protocol/needs-no-world.ts"
 import { bootKey, type SnapshotBytes } from "../../../worker/protocol/snapshot.ts"
 import { loadBootSnapshot, loadSnapshot } from "./boot-snapshots.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
@@ -24,7 +25,7 @@ export function withSnapshots(engine: EngineHandle, engineDownload: Promise<void
     ...engine,
     send(request) {
       const loading = addSnapshot(request, engineDownload)
-      if (!loading && (waiting === 0 || needsNoWorld(request))) return engine.send(request)
+      if (!loading && (waiting === 0 || needsNoWorld(request.type))) return engine.send(request)
       waiting++
       queue = queue.then(async () => {
         const complete = (await loading) ?? request
@@ -34,8 +35,6 @@ export function withSnapshots(engine: EngineHandle, engineDownload: Promise<void
     },
   }
 }
-
-const needsNoWorld = ({ type }: SentRequest): boolean => /^(lesson|scenario)\//.test(type)
 
 /** Returns undefined for a request that takes no snapshot. */
 function addSnapshot(request: SentRequest, engineDownload: Promise<void>): Promise<SentRequest> | undefined {

@@ -51,7 +51,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
   const start = async (): Promise<void> => {
     const planned = await planRun(runOf(scenario).setup, name)
     if (planned?.displaces?.losesPoints && !(await askBeforeEnding("replace"))) return
-    await navigate(() => newAttempt(scenario, name, isUntimed))
+    await navigate(newAttempt(scenario, name, isUntimed))
   }
   const submit = async (): Promise<void> => {
     if (earlier) return openCluster(earlier.id)
