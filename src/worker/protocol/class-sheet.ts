@@ -169,6 +169,8 @@ export interface StudentRow {
   readonly files: readonly string[]
   /** The work that counts for each assignment. */
   readonly work: readonly VerifiedWork[]
+  /** The attempts that were counted, but whose runs are in none of the files. Each also has a flag or a note. */
+  readonly attemptsWithoutRun?: readonly { readonly assignment: string; readonly attempt: number }[]
   /** The weighted total, in percent. */
   readonly total: number
   readonly flags: readonly string[]

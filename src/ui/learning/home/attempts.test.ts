@@ -1,5 +1,5 @@
 // The rules for attempts, from index.yaml to the course home and the class sheet.
-import { expect, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import { gradedCourse } from "../../../cli/grade/graded-course.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { assignmentsOf } from "../../../teaching/lessons/assignments.ts"
@@ -11,6 +11,7 @@ import { courseFiles, inThisThread } from "../../../worker/fixtures/class.ts"
 import { scenarioOf } from "../../../worker/fixtures/exam.ts"
 import { bootedCluster, savedOf } from "../../../worker/fixtures/lesson-attempt.ts"
 import { drawOf } from "../../../worker/grading/sheets/attempts.ts"
+import { classCsv, classJson, hasNoWork } from "../../../worker/grading/sheets/class-report.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
 import { cutToAttempt } from "../../../worker/grading/attempt-cut.ts"
 import { mergeRunRecords, readRunRecords } from "../../../worker/grading/sheets/run-records.ts"
@@ -109,6 +110,51 @@ test("leaving a cluster or the log out of the file gains nothing", async () => {
   const plain = courseWith("path: drill.yaml")
   expect(await rowOf(plain, { ...fileOf(plain, debriefed.slice(1)), runs: [] })).toMatchObject({
     work: [{ points: 0 }],
+  })
+})
+
+describe("an attempt that was counted, but has no run", () => {
+  const { assignment: id, scenario, startedAt } = one.record
+  /** What releases up to 0.5.0 logged of an interrupted start. */
+  const interrupted: RunRecord = { assignment: id, scenario, draw, startedAt, number: 1 }
+  const missing = "attempt 1 was counted, but no file has its run"
+  const fileWith = (library: Library, record: RunRecord | undefined, ...runs: readonly Run[]): HandIn => ({
+    ...fileOf(library, runs),
+    runs: record ? [record, ...runs.map((run) => run.record)] : [],
+  })
+
+  test("is flagged in a file that has nothing else, which the student can hand in", async () => {
+    const library = courseWith("path: drill.yaml, attempts: 1")
+    const text = JSON.stringify(fileWith(library, interrupted))
+    const sheet = await gradeClass(gradedCourse(library), [{ file: "a.json", text }], inThisThread)
+    const flag = `drill: ${missing} (by the student's browser, its start was interrupted before a task was shown)`
+    const attemptsWithoutRun = [{ assignment: "drill", attempt: 1 }]
+    expect(JSON.parse(classJson(sheet))).toMatchObject({ students: [{ work: [], flags: [flag], attemptsWithoutRun }] })
+    expect(classCsv(sheet)).toMatch(/Zoë,,,flagged,.*attempt 1 was counted/)
+    expect(hasNoWork(sheet)).toBe(false)
+    const work = gradableIn({ student, progress: noProgress, clusters: [], runs: [interrupted] })
+    expect(attemptsWithoutProof(student, work, assignmentsOf(library))).toMatchObject([{ number: 1, hasPoints: false }])
+  })
+
+  test.each([
+    ["the next run was practice", 1, interrupted, two, 0, "flags"],
+    ["only the number of the next run tells of it", 1, undefined, two, 0, "flags"],
+    ["the other attempt left points open", 2, interrupted, two, 1, "flags"],
+    ["it had earned more", 2, one.record, two, 1, "flags"],
+    ["another attempt has all points", 3, interrupted, take(2, "ab"), 3, "notes"],
+    ["it had earned less", 2, take(1, "").record, two, 1, "notes"],
+  ] as const)("changes no points if %s", async (_, limit, record, run, points, remarks) => {
+    const library = courseWith(`path: drill.yaml, attempts: ${limit}`)
+    const [work] = (await rowOf(library, fileWith(library, record, run))).work
+    expect([work?.points, work?.flags.length]).toEqual([points, Number(remarks === "flags")])
+    expect(work?.[remarks].join()).toContain(missing)
+  })
+
+  test("is not reported if another file has its run, or if it was practice", async () => {
+    const library = courseWith("path: drill.yaml, attempts: 1")
+    const row = await rowOf(library, fileOf(library, [one]), { ...fileOf(library, [one, two]), clusters: [] })
+    expect(row).toMatchObject({ flags: [], work: [{ points: 2, flags: [], notes: [] }] })
+    expect(row).not.toHaveProperty("attemptsWithoutRun")
   })
 })
 

@@ -56,12 +56,19 @@ export function gradableIn({ course, progress, clusters, runs: records = [] }: W
 export const lacksProof = ({ record, clusters }: LessonWork): boolean =>
   clusters.length === 0 || Object.values(earnedTasks(record)).some((proof) => !clusters.some(({ id }) => id === proof))
 
-/** The attempts whose clusters have been deleted, and that earned more than any attempt that still has its cluster. */
+interface AttemptWithoutProof {
+  readonly assignment: Assignment
+  readonly number: number
+  /** Whether it earned more than any attempt that has its cluster. If not, it was never finished. */
+  readonly hasPoints: boolean
+}
+
+/** The attempts that lack their clusters, and that may matter for the student's points. */
 export function attemptsWithoutProof(
   student: string,
   { runs, records = [] }: Gradable,
   assignments: readonly Assignment[],
-): readonly { readonly assignment: Assignment; readonly number: number }[] {
+): readonly AttemptWithoutProof[] {
   const isSaved = ({ startedAt, scenario }: RunRecord): boolean =>
     runs.some((cluster) =>
       lacksScript(cluster) ? scenarioNameIn(cluster) === scenario : attemptStartIn(cluster) === startedAt,
@@ -73,9 +80,10 @@ export function attemptsWithoutProof(
       const attempts = countingRuns(history, drawOf(assignment, student))
       const pointsOf = (run: RunRecord): number => (run.score?.points ?? 0) - hintDebtOf(history, run)
       const provenPoints = Math.max(0, ...attempts.filter(isSaved).map(pointsOf))
+      const hasPoints = (run: RunRecord): boolean => pointsOf(run) > provenPoints
       return attempts
-        .filter((run) => pointsOf(run) > provenPoints)
-        .map((run) => ({ assignment, number: numberOf(history, run) }))
+        .filter((run) => hasPoints(run) || (run.endedAt === undefined && !isSaved(run)))
+        .map((run) => ({ assignment, number: numberOf(history, run), hasPoints: hasPoints(run) }))
     })
 }
 

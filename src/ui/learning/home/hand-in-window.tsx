@@ -37,6 +37,7 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
     lessons: work?.lessons.filter(({ id }) => !omitted.includes(id)) ?? [],
     runs: work?.runs.filter(({ id }) => !omitted.includes(id)) ?? [],
   }
+  const unproven = work ? attemptsWithoutProof(name.trim(), work, assignmentsIn(library)) : []
   const item = (id: string, title: string, detail: string, isProblem = false): ReactNode => (
     <label key={id} className="flex items-baseline gap-2 px-2.5 py-1.5">
       <input
@@ -123,15 +124,18 @@ export function HandInWindow({ close }: { readonly close: () => void }): ReactNo
             <p className="p-2.5 text-muted">{t("handIn>nothing")}</p>
           )}
         </fieldset>
-        {work &&
-          attemptsWithoutProof(name.trim(), work, assignmentsIn(library)).map(({ assignment, number }) => (
-            <p key={`${assignment.id} ${number}`} className="text-small wrap-anywhere text-failed">
-              {attemptText("listed>deleted", { title: assignment.title, number })}
-            </p>
-          ))}
+        {unproven.map(({ assignment, number, hasPoints }) => (
+          <p key={`${assignment.id} ${number}`} className="text-small wrap-anywhere text-failed">
+            {attemptText(hasPoints ? "listed>deleted" : "listed>noRun", { title: assignment.title, number })}
+          </p>
+        ))}
         <output className="text-small">{file === "" ? t("handIn>elsewhere") : t("handIn>next", { file })}</output>
         <ButtonRow>
-          <Button variant="primary" type="submit" disabled={chosen.lessons.length + chosen.runs.length === 0}>
+          <Button
+            variant="primary"
+            type="submit"
+            disabled={chosen.lessons.length + chosen.runs.length + unproven.length === 0}
+          >
             {t("handIn>download")}
           </Button>
           <Button onClick={close}>{t("grading>close")}</Button>

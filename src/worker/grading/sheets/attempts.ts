@@ -59,9 +59,13 @@ export function practiceReason(history: RunHistory, run: PlannedRun): PracticeRe
 /** A run that would start now. */
 export const nextRun = (draw: string): PlannedRun => ({ draw, startedAt: Infinity })
 
+/** The runs of a draw that have each used an attempt. */
+export const attemptsOf = (history: RunHistory, draw: string): readonly RunRecord[] =>
+  runsOfDraw(history, draw).filter((run) => practiceReason(history, run) === undefined)
+
 /** The attempts of a draw, of which the best result counts. */
 export function countingRuns(history: RunHistory, draw: string): readonly RunRecord[] {
-  const attempts = runsOfDraw(history, draw).filter((run) => practiceReason(history, run) === undefined)
+  const attempts = attemptsOf(history, draw)
   return history.assignment.counts === "last" ? attempts.slice(-1) : attempts
 }
 

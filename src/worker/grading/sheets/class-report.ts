@@ -16,7 +16,7 @@ export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").l
 
 /** Whether no work matches an assignment, which suggests that the wrong course was used. */
 export const hasNoWork = ({ students }: ClassSheet): boolean =>
-  students.length > 0 && students.every(({ work }) => work.length === 0)
+  students.length > 0 && students.every(({ work, attemptsWithoutRun }) => work.length === 0 && !attemptsWithoutRun)
 
 export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
 

@@ -11,6 +11,7 @@ import type {
 } from "../../protocol/class-sheet.ts"
 import { countedWork } from "./counted-work.ts"
 import { stuckSteps, wrongPredictions } from "./insights.ts"
+import { withMissingRuns } from "./missing-runs.ts"
 import { runInPool, type Pool } from "./pool.ts"
 import { groupByStudent, type Student } from "./students.ts"
 import type { Found } from "./unpack.ts"
@@ -115,15 +116,16 @@ function rowOf(
   const runs = all
     .filter(isWork)
     .map((work) => ({ ...work, flags: [...work.flags, ...[copies.get(work) ?? []].flat()] }))
+  const runsOf = (id: string): readonly VerifiedWork[] => runs.filter(({ assignment }) => assignment === id)
   const attemptsAt = (id: string): readonly VerifiedWork[] => {
-    const own = runs.filter(({ assignment }) => assignment === id)
+    const own = runsOf(id)
     const assignment = assignments.find((each) => each.id === id)
     const counted = assignment && assignment.kind !== "lesson" ? countedWork(assignment, student, own) : own
     return counted.map((work) => withAccepted(work, accept))
   }
   const ignored = new Set(all.flatMap((each) => ("ignored" in each ? [each.ignored] : [])))
   const best = new Map(columns.map(({ id }) => [id, bestOf(attemptsAt(id))]))
-  return {
+  let row: StudentRow = {
     student: name,
     account,
     files,
@@ -132,6 +134,9 @@ function rowOf(
     flags: [...flags, ...all.flatMap((each) => ("error" in each ? [each.error] : []))],
     notes: [...notes, ...ignored],
   }
+  for (const assignment of assignments)
+    if (assignment.kind !== "lesson") row = withMissingRuns(row, assignment, student, runsOf(assignment.id))
+  return row
 }
 
 /** An unedited run under the student's own name counts before any other, and then the one with the best result. */

@@ -20,20 +20,29 @@ interface Judged {
   readonly why?: string
 }
 
-/** The runs that can count, each with notes on the others. If none can, one of the others stands in with no points. */
-export function countedWork(
+/** The runs that a student's files know of. A result file has no records, but its recording says how it began. */
+export function handedInHistory(
   assignment: RunAssignment,
   { name, runs }: Student,
   all: readonly VerifiedWork[],
-): readonly VerifiedWork[] {
+): RunHistory {
   const records = new Map(runs.filter((run) => run.assignment === assignment.id).map((run) => [run.startedAt, run]))
-  // A result file has no records, but its recording says how it began.
   for (const { attempt } of all)
     if (attempt) {
       const unlisted = { assignment: assignment.id, scenario: "", draw: drawOf(assignment, name) }
       records.set(attempt.startedAt, { ...unlisted, ...records.get(attempt.startedAt), ...attempt })
     }
-  const history: RunHistory = { assignment, runs: [...records.values()] }
+  return { assignment, runs: [...records.values()] }
+}
+
+/** The runs that can count, each with notes on the others. If none can, one of the others stands in with no points. */
+export function countedWork(
+  assignment: RunAssignment,
+  student: Student,
+  all: readonly VerifiedWork[],
+): readonly VerifiedWork[] {
+  const history = handedInHistory(assignment, student, all)
+  const records = new Map(history.runs.map((run) => [run.startedAt, run]))
   const judged = all.map((work) => judge(history, work, work.attempt && records.get(work.attempt.startedAt)))
   const counted = judged.flatMap(({ work, why }) => (why === undefined ? [work] : []))
   const others = judged.filter(({ why }) => why !== undefined).toSorted((a, b) => shareOf(b.work) - shareOf(a.work))
@@ -65,6 +74,9 @@ function judge(history: RunHistory, work: VerifiedWork, run: RunRecord | undefin
     ...work.notes,
     ...(history.assignment.counts === "last"
       ? [`the last attempt counts, which is number ${numberOf(history, run)}`]
+      : []),
+    ...(run.inputs && !run.score && run.endedAt === undefined && work.points === 0
+      ? ["its setup was interrupted, and the student did not resume it"]
       : []),
     ...(debt > 0 ? [`hints opened in an earlier attempt or before a rewind, at a cost of ${debt}`] : []),
   ]
