@@ -18,7 +18,8 @@ async function expectOpensPreloaded(page: Page, button: Locator): Promise<void> 
   await button.click()
   await expectLiveAlert(page)
   const [preload, boot] = (await openingsOf(page)).slice(-2)
-  expect(boot).toEqual({ ...preload, type: "boot", id: expect.any(Number), openingSnapshotKey: expect.any(String) })
+  const ofBoot = { type: "boot", id: expect.any(Number), openingSnapshotKey: expect.any(String) }
+  expect(boot).toEqual({ ...preload, ...ofBoot, start: expect.objectContaining({ resume: false }) })
 }
 
 test.beforeEach(async ({ page }) => {

@@ -6,6 +6,8 @@ export const share = {
   unopened: { newer: "Needs a newer version", invalid: "Cannot be opened", stalled: "Did not open" },
   deleted: "this cluster has been deleted.",
   setupStopped: "The simulation stopped during the setup. Try again.",
+  attemptUnsaved:
+    "The attempt did not start and does not count, because browser storage is full. Delete clusters you no longer need, and start again.",
   otherTab: {
     title: "Open in another tab",
     locked: "A cluster runs in one tab at a time. If you continue here, the other tab saves your work and stops.",
@@ -72,6 +74,7 @@ export const share = {
       "This lesson's cluster is missing or cannot be opened, so you continue in a new one. Your answers are kept, but you may need to repeat earlier changes to the cluster.",
     another_unknown:
       "This cluster was recorded with a different version of Orrery. The replay could not be checked against the original.",
+    damagedLink: "Cannot open this link to a scenario, because it is damaged or incomplete. Ask for the link again.",
     unreadable:
       "Cannot open this recording: {{message}}. Your cluster is unchanged. If it was shared with you, ask for a new copy.",
     needsNewer:

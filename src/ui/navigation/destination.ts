@@ -60,6 +60,8 @@ export type Destination =
       readonly activity: string
       readonly speed?: number
       readonly exam?: { readonly student: string; readonly attempt: number; readonly isUntimed?: boolean }
+      /** The `startedAt` of the attempt that the student has agreed to end or replace with this run. */
+      readonly ends?: number | undefined
     }
   /** The sandbox, with an experiment on its stage and in its editor. `files` has the manifests that it names. */
   | { readonly type: "experiment"; readonly text: string; readonly files: Files; readonly linkedValues?: SettingValues }

@@ -15,7 +15,13 @@ export interface InvalidScenario {
 type OpeningScreen = { readonly status: "opening" } & (
   | { readonly type: "sandbox" }
   | { readonly type: "lesson"; readonly lessonId?: string; readonly lesson?: Lesson }
-  | { readonly type: "scenario" | "exam"; readonly setup?: ScenarioSetup; readonly activity?: string }
+  | {
+      readonly type: "scenario" | "exam"
+      readonly setup?: ScenarioSetup
+      readonly activity?: string
+      /** Set once the run is saved, and only its setup remains. */
+      readonly cluster?: string
+    }
 )
 
 type OpenScreen = { readonly status: "open" } & (
@@ -60,6 +66,8 @@ export const hidesCluster = ({ type }: Screen): boolean =>
   type === "page" || type === "start-page" || type === "other-tab"
 
 export const isOpening = ({ status }: Screen): boolean => status === "opening"
+
+export const clusterOn = (screen: Screen): string | undefined => ("cluster" in screen ? screen.cluster : undefined)
 
 /** A lesson is shown as soon as its text has loaded, before its cluster is ready. */
 export const lessonOn = (screen: Screen): Lesson | undefined => ("lesson" in screen ? screen.lesson : undefined)

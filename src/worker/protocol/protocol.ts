@@ -94,8 +94,15 @@ export type WorkerRequest =
     }
   /** Asks whether `open` could read this source. It needs no world, and disturbs none. */
   | { readonly type: "source/check"; readonly id: number; readonly from: Source }
-  /** `mayEndRun` says that the user has confirmed a fast-forward past the policy's `fastUntil`. */
-  | { readonly type: "pace"; readonly playing: boolean; readonly speed: number; readonly mayEndRun?: boolean }
+  | {
+      readonly type: "pace"
+      readonly playing: boolean
+      readonly speed: number
+      /** Whether the user has confirmed a fast-forward past the policy's `fastUntil`. */
+      readonly mayEndRun?: boolean
+      /** The speed until a scenario's setup has ended. The engine then slows down, even if the page is not listening. */
+      readonly setupSpeed?: number
+    }
   | { readonly type: "step" }
   /**
    * Moves to another time on this or another branch, and pauses. Of several seeks that are queued in a row, only the

@@ -44,10 +44,14 @@ export class RunLoop {
     return done
   }
 
-  pace({ playing, speed, mayEndRun = false }: RequestOf<"pace">): void {
-    const { timing, examClock, history } = this.#state
+  pace({ playing, speed, mayEndRun = false, setupSpeed }: RequestOf<"pace">): void {
+    const { timing, examClock, history, observed } = this.#state
     this.#mayEndRun = mayEndRun
     timing.pace(playing, Math.max(speed, examClock?.mustRun ? 1 : 0), history.now)
+    const isSetUp = (): boolean => observed.scenarioRuns.view?.status !== "setting"
+    // A past is simulated at full speed in any case.
+    if (setupSpeed !== undefined && !isSetUp() && !this.#isSimulatingPast())
+      timing.hurryUntil(isSetUp, history.now, setupSpeed)
     this.start()
   }
 

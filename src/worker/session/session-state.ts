@@ -70,7 +70,7 @@ export class SessionState {
     this.epochMicros = options.epochMicros
     this.history = observed.history
     this.observed = observed
-    const start = options.scenario ? { until: this.history.now, resume: true } : options.start
+    const start = options.scenario ? { ...options.start, until: this.history.now } : options.start
     this.timing = new Timing(env.wallMillis, this.history.now, start)
     this.opening = from
     this.textSize = inputs.reduce((sum, input) => sum + sizeOfInput(input), 0)

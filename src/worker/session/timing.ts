@@ -12,14 +12,22 @@ export const firstMinute: FastForward = { until: headStart, resume: true }
 
 interface Skip extends FastForward {
   readonly to: "interesting" | "busy" | "moment" | "condition"
-  /** The condition to test on the way to `until`, and the time of the next test. */
-  readonly condition?: { readonly holds: () => boolean; next: Micros }
+  /** The condition to test on the way to `until`, how often, and the time of the next test. */
+  readonly condition?: { readonly holds: () => boolean; readonly interval: Micros; next: Micros }
   /** Whether to run at a set speed, so that it can be watched, instead of at full speed. */
   readonly paced?: boolean
 }
 
 /** The interval between tests of a condition. */
 const pollInterval = 100_000 as Micros
+/** A paced world sleeps after each test, so it needs fewer of them to reach a high speed. */
+const hurriedPollInterval = 500_000 as Micros
+
+const conditionOf = (holds: () => boolean, interval: Micros, now: Micros): NonNullable<Skip["condition"]> => ({
+  holds,
+  interval,
+  next: nextOnGrid(0 as Micros, interval, now),
+})
 
 /** The wall time between checks of a playing world's state, such as whether its scenario asks for a pause. */
 const tickMillis = 4
@@ -150,17 +158,19 @@ export class Timing {
       to: "condition",
       until: (now + within) as Micros,
       resume: false,
-      condition: { holds, next: nextOnGrid(0 as Micros, pollInterval, now) },
+      condition: conditionOf(holds, pollInterval, now),
       paced: speed !== undefined,
     }
     this.#pacer.set(speed !== undefined, speed ?? this.#speed, this.#clock.millis, now)
   }
 
-  /** Runs at full speed until `holds` returns true, and then plays on. */
-  hurryUntil(holds: () => boolean, now: Micros): void {
-    const condition = { holds, next: nextOnGrid(0 as Micros, pollInterval, now) }
+  /** Runs at `speed`, or else at full speed, until `holds` returns true, and then plays on. */
+  hurryUntil(holds: () => boolean, now: Micros, speed?: number): void {
+    const condition = conditionOf(holds, speed === undefined ? pollInterval : hurriedPollInterval, now)
     this.#follow = undefined
-    this.#skip ??= { to: "condition", until: never, resume: true, condition }
+    if (this.#skip) return
+    this.#skip = { to: "condition", until: never, resume: true, condition, paced: speed !== undefined }
+    if (speed !== undefined) this.#pacer.set(true, speed, this.#clock.millis, now)
   }
 
   /**
@@ -224,7 +234,7 @@ export class Timing {
       (skip.to === "interesting" && seen.interesting) ||
       (skip.to === "busy" && seen.busy) ||
       condition?.holds() === true
-    if (condition) condition.next = nextOnGrid(0 as Micros, pollInterval, now)
+    if (condition) condition.next = nextOnGrid(0 as Micros, condition.interval, now)
     if (!found && (!atTarget || now < skip.until)) return undefined
     this.#skip = undefined
     this.#settle(skip.resume, now)

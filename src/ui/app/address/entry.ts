@@ -9,7 +9,7 @@ import { lessonWithCluster } from "../../learning/course/progress.ts"
 import { titleIn } from "../../learning/scenario/scenario-store.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { pageQuery, type Page, type Scenario } from "../../navigation/destination.ts"
-import { experimentOn, lessonOn, titleOn } from "../../navigation/screen.ts"
+import { clusterOn, comingSetup, experimentOn, lessonOn, titleOn, type Screen } from "../../navigation/screen.ts"
 import { quizName } from "../../learning/quiz/name.ts"
 import { pages } from "./pages.ts"
 import type { ScenarioSetup } from "../../../worker/protocol/lesson.ts"
@@ -48,10 +48,12 @@ export function entryOf({ screen, overlay }: NavigationState): Entry | undefined
         ? startPageEntry(screen.source.scenario)
         : { query: "", title: screen.invalid.file }
     case "scenario":
-      return screen.status === "open" ? runEntry(screen.cluster) : screen.setup && setupEntry(screen.setup)
-    case "exam":
+      return scenarioEntry(screen)
+    case "exam": {
+      const entry = screen.cluster === undefined ? undefined : scenarioEntry(screen)
       // An exam in progress has the site's own address, so that no copy of it offers a second attempt.
-      return screen.status === "open" ? { ...runEntry(screen.cluster), query: "" } : undefined
+      return entry && { ...entry, query: "" }
+    }
     case "other-tab": {
       const query = lessonEntry(lessonWithCluster(screen.cluster))?.query ?? ""
       return { query, title: translateMessage("share>otherTab>title"), state: { taken: screen.cluster } }
@@ -77,6 +79,13 @@ function startPageEntry(scenario: Scenario): Entry {
   const query = scenarioQuery(scenario.name, title)
   const isExamLink = new URLSearchParams(location.search).has("exam")
   return { query: isExamLink ? `${query || "?"}&exam`.replace("?&", "?") : query, title }
+}
+
+function scenarioEntry(screen: Screen): Entry | undefined {
+  const [cluster, setup] = [clusterOn(screen), comingSetup(screen)]
+  // With its cluster in the entry, a reload during the setup continues the run.
+  if (setup) return { ...setupEntry(setup), ...(cluster !== undefined && { state: { cluster } }) }
+  return cluster === undefined ? undefined : runEntry(cluster)
 }
 
 function setupEntry({ name, script }: ScenarioSetup): Entry {

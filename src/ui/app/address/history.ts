@@ -11,7 +11,7 @@ import { keepScenarioLink, linkedScenario, scenarioFragment } from "../../naviga
 import { tabStorage } from "../../platform/storage.ts"
 import { destinationOf, overlayOf, type EntryState } from "./address.ts"
 import { entryOf } from "./entry.ts"
-import type { Screen } from "../../navigation/screen.ts"
+import { clusterOn, type Screen } from "../../navigation/screen.ts"
 import { historyChange } from "./history-change.ts"
 import { parseTimeFactor, timeFactorMax } from "../../../core/base/time-factor.ts"
 import { setExtraTime } from "../../learning/course/extra-time.ts"
@@ -113,7 +113,8 @@ function hasOwnScreen({ screen, pending }: NavigationState): boolean {
   // An address stays as it is until it has opened, so that a reload asks for the same.
   const isAddress = latest === entryOwner && written === undefined
   const mayBeRefused = "type" in pending.request && pending.request.type === "recording"
-  return screen !== leftScreen && !(screen.status === "opening" && (isAddress || mayBeRefused))
+  const isProvisional = screen.status === "opening" && clusterOn(screen) === undefined
+  return screen !== leftScreen && !(isProvisional && (isAddress || mayBeRefused))
 }
 
 function write(): void {

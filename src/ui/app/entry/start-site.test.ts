@@ -369,7 +369,7 @@ describe("opening", () => {
 
   const creating: readonly Destination[] = [
     { type: "new-cluster", seed: 2, topology: {} },
-    { type: "example", name: exampleNames[0], applies: false },
+    { type: "example", name: exampleNames[0]!, applies: false },
   ]
   test.each(creating)("a bad link or a withdrawn request lets $type create its one cluster", async (destination) => {
     const page = await loadPage()
@@ -415,7 +415,7 @@ describe("opening", () => {
     const started = (script: object): object => withInputs({ type: "play/start", script })
     await page.clusterStore.put(savedCluster("with a fault", 1, started({ title: "Faults" })))
     await page.clusterStore.put(savedCluster("taken", 2))
-    await page.clusterStore.put(savedCluster("released lesson", 3, started({ title: "Pods", goals: [] })))
+    await page.clusterStore.put(savedCluster("released lesson", 3, started({ title: "Pods", goals: [], steps: [] })))
     browser.locks.add("orrery/taken")
     await page.respond(booted, opened)
     await page.go({ type: "sandbox" })
@@ -503,24 +503,64 @@ describe("with two tabs", () => {
   })
 })
 
-test.each([
-  [{ scenarioRun: { status: "playing" } }, "scenario"],
-  [{ scenarioRun: undefined, refused: {} }, "page"],
-])("a scenario waits for its cluster's first minute, and is set up quickly until %j", async (end, type) => {
-  const page = await loadPage()
-  await page.go({ type: "run", activity: "scenario/dns", setup: { name: "dns", cluster: {}, script: {}, seed: 1 } })
-  await vi.dynamicImportSettled()
-  expect(page.sent("boot").at(-1)).toMatchObject({ start: { resume: false } })
-  await page.respond(booted)
-  for (const skipping of [true, false]) {
-    page.show({ now: 1, end: 2, skipping, scenarioRun: { status: "setting" } })
+describe("a scenario", () => {
+  /** Returns when the page has sent the start. */
+  async function startScenario() {
+    const page = await loadPage()
+    await page.go({ type: "run", activity: "scenario/dns", setup: { name: "dns", cluster: {}, script: {}, seed: 1 } })
+    await vi.dynamicImportSettled()
     await pass()
-    expect(page.sent("play")).toHaveLength(skipping ? 0 : 1)
+    expect(page.sent("boot").at(-1)).toMatchObject({ start: { resume: false } })
+    await page.refuseSaves()
+    await page.respond(booted)
+    for (const skipping of [true, false]) {
+      page.show({ now: 1, end: 1, skipping })
+      await pass()
+      expect(page.sent("play")).toHaveLength(skipping ? 0 : 1)
+    }
+    await page.refuseSaves()
+    return page
   }
-  page.show(end)
-  await pass()
-  expect(page.sent("pace")).toMatchObject([{ speed: 30 }, { speed: 1 }])
-  expect(page.state().screen).toMatchObject({ type, status: "open" })
+
+  async function startSetup() {
+    const page = await startScenario()
+    page.show({ scenarioRun: { status: "setting", goals: [], steps: [] } })
+    await pass()
+    expect(page.sent("pace")).toEqual([])
+    await page.answerSave()
+    return page
+  }
+
+  test("waits for its cluster's first minute and for its save, and is then set up quickly", async () => {
+    const page = await startSetup()
+    expect(page.sent("pace").at(-1)).toEqual({ type: "pace", playing: true, speed: 1, setupSpeed: 30 })
+    expect(browser.history.state).toEqual({ cluster: page.state().clusters[0]?.id })
+    page.show({ scenarioRun: { status: "playing", goals: [], steps: [] } })
+    await pass()
+    expect(page.state().screen).toMatchObject({ type: "scenario", status: "open" })
+  })
+
+  test("that is refused leads to the course home, and saves nothing", async () => {
+    const page = await startScenario()
+    page.show({ refused: {} })
+    await pass()
+    expect(page.state()).toMatchObject({ screen: { type: "page" }, clusters: [] })
+  })
+
+  test("is handed to another tab during its setup, which does not end while this one is hidden", async () => {
+    const page = await startSetup()
+    browser.broadcastFromOtherTab({ type: "take-over", id: page.state().id })
+    await pass()
+    await page.answerSave()
+    expect(page.state().screen).toMatchObject({ reason: "handedOver" })
+  })
+
+  test("is saved at once when it opens as an exam", async () => {
+    const page = await startSetup()
+    const saves = page.sent("save").length
+    page.show({ exam: {}, scenarioRun: { status: "playing", goals: [], steps: [] } })
+    expect(page.sent("save")).toHaveLength(saves + 1)
+  })
 })
 
 test("a refused request for a link shows its reason", async () => {
@@ -573,6 +613,13 @@ describe("after a failure of the engine", () => {
     for (const recording of [{}, { version: 1, inputs }]) page.restartBeforeFailure({ recording, now } as never)
     const text = JSON.stringify({ recording: { version: 1, inputs: inputs.slice(0, kept) }, now: safeTime })
     expect(page.sent("open")).toMatchObject([{ from: { text } }])
+  })
+
+  test("a restart keeps the start of an attempt", async () => {
+    const page = await loadPage()
+    const recording = { version: 1, inputs: [{ at: 60e6, body: { attempt: { startedAt: 1 } } }] }
+    page.restartBeforeFailure({ recording, now: 61e6 } as never)
+    expect(page.sent("open")).toMatchObject([{ from: { text: JSON.stringify({ recording, now: 60e6 }) } }])
   })
 
   test("a cluster that failed to boot restarts under its own ID", async () => {

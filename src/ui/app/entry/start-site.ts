@@ -9,6 +9,8 @@ import { confirmLeaving } from "./confirm-leaving.ts"
 import { startHistory } from "../address/history.ts"
 import { recoverFromHangs } from "./recover-from-hang.ts"
 import { withholdAbandonedDebriefs } from "../../learning/course/withhold-debriefs.ts"
+import { followSetups } from "./follow-setups.ts"
+import { keepSavedRunsLogged } from "../../learning/scenario/attempts/saved-runs.ts"
 import type { Screen } from "../../navigation/screen.ts"
 
 /** Starts what the full site has and an embed lacks: saving, addresses and other tabs. Resolves when the address has opened. */
@@ -18,6 +20,8 @@ export function startSite(): Promise<unknown> {
   recoverFromHangs()
   answerOtherTabs()
   confirmLeaving()
+  followSetups()
+  keepSavedRunsLogged()
   withholdAbandonedDebriefs()
   navigation.subscribe(({ screen }, before) => {
     if (screen === before.screen) return

@@ -3,6 +3,7 @@ import { asBuiltin } from "../../../teaching/lessons/assignments.ts"
 import type { Files, Library } from "../../../teaching/lessons/contract.ts"
 import { translateMessage } from "../../../messages/format.ts"
 import { listLessons } from "../../cluster/engine/connection.ts"
+import { showNotice } from "../../cluster/saving/notices.ts"
 import { decodeExperiment, decodeScenario, type LinkedExperiment } from "../../navigation/scenario-link-data.ts"
 import { scenarioLinkData, linkedScenario } from "../../navigation/scenario-link.ts"
 import { addImports, library, loadLibrary, type Imported, clearError } from "../../learning/course/library.ts"
@@ -27,6 +28,13 @@ export async function routeImport(
   const only = others.length === 0 ? first : undefined
   if (only?.drill) return redirect({ type: "scenario", choice: { drill: only.drill } })
   return redirect(only?.lesson ? { type: "lesson", id: only.lesson.id } : courseHome)
+}
+
+/** Whether the scenario in the address is damaged. If so, this shows a notice. */
+export function isLinkDamaged(): boolean {
+  const isDamaged = decodeScenario(scenarioLinkData()) === undefined
+  if (isDamaged) showNotice({ say: "damagedLink", values: {} })
+  return isDamaged
 }
 
 function openLinked({ source, values, isCopy }: LinkedExperiment): Destination {

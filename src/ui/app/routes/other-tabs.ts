@@ -4,7 +4,7 @@ import { waitUntil } from "../../platform/wait-until.ts"
 import { reloadEditorText, saveEditorText } from "../../tools/editor/keep-draft.ts"
 import { courseHome, type DestinationOf } from "../../navigation/destination.ts"
 import { currentScreen, isNavigating, navigate, navigation, type RouteContext } from "../../navigation/navigate.ts"
-import { hidesCluster, inOtherTab, type SettledScreen } from "../../navigation/screen.ts"
+import { clusterOn, hidesCluster, inOtherTab, isOpening, type SettledScreen } from "../../navigation/screen.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { activityIn } from "../../cluster/saving/cluster-store.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
@@ -81,7 +81,9 @@ export function answerOtherTabs(): void {
     // A tab that is waiting for the same cluster must not give it up as soon as it arrives.
     if (!(await holdsLock(id))) return
     const reporting = setInterval(() => tellOtherTabs({ type: "busy", id }), busyIntervalMillis)
-    await waitUntil([navigation], () => !isNavigating())
+    // A setup does not end in a hidden tab, and the other tab can continue it.
+    const isInSetup = (): boolean => isOpening(currentScreen()) && clusterOn(currentScreen()) === id
+    await waitUntil([navigation], () => !isNavigating() || isInSetup())
     clearInterval(reporting)
     if (id !== currentCluster.getState().id) return
     const { overlay } = navigation.getState()

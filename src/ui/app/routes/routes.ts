@@ -4,6 +4,7 @@ import { loadLibrary, showError } from "../../learning/course/library.ts"
 import { progressStore } from "../../learning/course/progress.ts"
 import { courseHome, type Destination, type DestinationOf } from "../../navigation/destination.ts"
 import { currentScreen, type RouteContext, type Router } from "../../navigation/navigate.ts"
+import { linkedScenario } from "../../navigation/scenario-link.ts"
 import { lessonOn, type Screen, type SettledScreen } from "../../navigation/screen.ts"
 import { ensureCluster, openSandboxCluster } from "../../cluster/opening/choose-cluster.ts"
 import { isRunningCluster } from "../../cluster/saving/current-cluster.ts"
@@ -80,7 +81,11 @@ const continuesLesson = (shown: Screen, { id, restart }: DestinationOf<"lesson">
 
 export const routes: Router = {
   open,
-  isRefused: (destination) => (destination.type === "recording" ? isUnreadable(destination) : undefined),
+  isRefused(destination) {
+    if (destination.type === "recording") return isUnreadable(destination)
+    if (destination.type !== "import" || destination.from !== linkedScenario) return undefined
+    return import("./import-material.ts").then(({ isLinkDamaged }) => isLinkDamaged())
+  },
   async recover(error, { signal, redirect }) {
     // The catalog clears the error when it arrives.
     await loadLibrary()

@@ -8,6 +8,7 @@ import { ScenarioErrors } from "../../learning/scenario/scenario-errors.tsx"
 import { ScenarioIntro } from "../../learning/scenario/intro.tsx"
 import { Instructor } from "../../learning/scenario/instructor.tsx"
 import { IncidentPreview } from "../../learning/scenario/incident/preview.tsx"
+import { isGraded } from "../../learning/scenario/assigned-drill.ts"
 import { RunPane } from "../../learning/scenario/run-pane.tsx"
 import { useShownRun } from "../../learning/scenario/shown-run.ts"
 import { titleIn, useScenarioStore } from "../../learning/scenario/scenario-store.ts"
@@ -15,7 +16,7 @@ import { drillsIn, loadLibrary, useLibrary } from "../../learning/course/library
 import { BuilderRunBar } from "../../instructor/builder/run-bar.tsx"
 import { PaneHeader } from "../../learning/course/pane-header.tsx"
 import { useScreen } from "../../navigation/navigate.ts"
-import { awaitedIncident, comingSetup, isOpening } from "../../navigation/screen.ts"
+import { awaitedIncident, clusterOn, comingSetup, isOpening } from "../../navigation/screen.ts"
 import { watchRun } from "../../learning/scenario/runner/watch-run.ts"
 import { useStore } from "zustand"
 import { lastReadScenario } from "../../tools/editor/scenario-files.ts"
@@ -35,11 +36,13 @@ export function ScenarioPane(): ReactNode {
   const drill = useScenarioStore((state) => state.drill)
   const { usesBuiltinShop } = useStore(lastReadScenario)
   const incident = awaitedIncident(screen)
+  // The preview names the alert, which a student must not read in a start that they can still abandon for free.
+  const isUncounted = clusterOn(screen) === undefined && isGraded(comingSetup(screen)?.name ?? "")
   const shownRun = useShownRun()
   const hasInstructorTools = useCan("useInstructorTools")
   const isOfLesson = !preparing && shownRun?.isOfLesson === true
   // Until the scenario has its own cluster, the run is that of the previous one.
-  const isPrevious = preparing && shownRun?.status !== "setting"
+  const isPrevious = preparing && (isUncounted || shownRun?.status !== "setting")
   const scenarioRun = isOfLesson || isPrevious ? undefined : shownRun
   useEffect(watchRun, [])
   useEffect(() => void loadLibrary(), [])
@@ -91,7 +94,7 @@ export function ScenarioPane(): ReactNode {
           <ScenarioIntro key={chosen.text} written={chosen} />
         ) : broken ? (
           <ScenarioErrors {...broken} />
-        ) : incident ? (
+        ) : incident && !isUncounted ? (
           <IncidentPreview script={incident} />
         ) : scenarioRun ? (
           <RunPane key={`${scenarioRun.number} ${scenarioRun.begunAt}`} scenarioRun={scenarioRun} />

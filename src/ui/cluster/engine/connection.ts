@@ -186,6 +186,16 @@ export function pace(playing: boolean, speed: number, mayEndRun = false): void {
   handle?.send({ type: "pace", playing, speed, ...(mayEndRun && { mayEndRun }) })
 }
 
+/** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
+const setupSpeed = 30
+
+/** Plays a scenario's setup quickly, and what follows it at the usual speed. */
+export function playSetup(): void {
+  showSpeed(1)
+  pendingPlayback.request(true)
+  handle?.send({ type: "pace", playing: true, speed: 1, setupSpeed })
+}
+
 /** Plays at this speed even if that ends a graded run, once the user has confirmed it. */
 export async function askToFastForward(speed: number): Promise<void> {
   const outdated = new AbortController()

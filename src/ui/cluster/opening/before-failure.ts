@@ -20,7 +20,10 @@ export function beforeFailure({
   const inputs = listAt(recording, "inputs")
   const last = inputs.findLast((input) => numberAt(input, "at") <= now)
   const lastInputAt = last ? numberAt(last, "at") : -Infinity
-  const safeTime = Math.max(0, now - lastInputAt < nearMicros ? lastInputAt - 1 : now - nearMicros)
+  // An attempt that has been counted must keep its start.
+  const attemptStart = inputs.find((input) => numberAt(input, "body", "attempt", "startedAt") > 0)
+  const earliest = attemptStart ? numberAt(attemptStart, "at") : 0
+  const safeTime = Math.max(earliest, now - lastInputAt < nearMicros ? lastInputAt - 1 : now - nearMicros)
   return {
     recording: { ...recording, inputs: inputs.filter((input) => numberAt(input, "at") <= safeTime) },
     now: safeTime,

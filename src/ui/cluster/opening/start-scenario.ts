@@ -1,16 +1,13 @@
 import { translateMessage } from "../../../messages/format.ts"
 import { headStart } from "../../../worker/protocol/time.ts"
+import { randomId } from "../../platform/random-id.ts"
 import { waitUntil } from "../../platform/wait-until.ts"
-import { pace, sendToScenario } from "../engine/connection.ts"
+import { playSetup, sendToScenario } from "../engine/connection.ts"
 import { world, type World } from "../engine/world.ts"
-import { isRunningCluster } from "../saving/current-cluster.ts"
 import { createCluster, type BootOptions } from "./open-cluster.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { PreparedCluster } from "../../../worker/protocol/protocol.ts"
 import { hasPast, type ExamAttempt, type ScenarioStart } from "../../../worker/protocol/scenario.ts"
-
-/** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
-const setupSpeed = 30
 
 export interface StartOptions {
   /** The cluster's seed. */
@@ -18,6 +15,8 @@ export interface StartOptions {
   readonly topology: JsonObject
   readonly start: ScenarioStart
   readonly activity: string
+  /** The cluster's ID, by default a new one. */
+  readonly id?: string
   readonly attempt?: ExamAttempt | undefined
   /** The setup as it ran at build time. It is shown without waiting for the engine. */
   readonly prepared?: PreparedCluster | undefined
@@ -27,28 +26,37 @@ export interface StartOptions {
 
 /** Runs a scenario's setup in a new cluster. Resolves once its clock has started, and throws if it is refused. */
 export async function startScenario(options: StartOptions, signal: AbortSignal): Promise<void> {
-  const { seed, topology, start, activity, attempt, onCreated } = options
+  await beginScenario(options, signal)
+  // A prepared cluster is past its setup, and plays already.
+  await (options.prepared ? worldReaches(isSetUp, signal) : runSetup(signal))
+}
+
+/** Creates a cluster that has recorded the start of a scenario, and is paused there. Throws if that is refused. */
+export async function beginScenario(options: StartOptions, signal: AbortSignal): Promise<void> {
+  const { seed, topology, start, activity, id = randomId(), attempt, onCreated } = options
   const started = startWithBoot(options)
   // Pausing after the first minute starts the scenario at the same simulated time on every computer.
-  const contents = started ?? { start: { until: headStart, resume: false } }
-  const id = await createCluster({ seed, topology, activity, ...contents }, signal)
+  const paused = { until: headStart, resume: false }
+  await createCluster({ id, seed, topology, activity, start: paused, ...started }, signal)
   onCreated?.(id)
-  if (started) return worldReaches(isSetUp, signal)
+  if (started) return
 
   await worldReaches(({ skipping, now }) => !skipping && now > 0, signal)
   const { refused: earlier } = world.getState()
-  const refusalIn = ({ scenarioRun, refused }: World): World["refused"] =>
-    scenarioRun || refused === earlier ? undefined : refused
   sendToScenario(start, attempt)
-  // The engine runs a past at full speed by itself.
-  pace(true, hasPast(start.script) ? 1 : setupSpeed)
-  try {
-    await worldReaches((state) => isSetUp(state) || refusalIn(state) !== undefined, signal)
-  } finally {
-    if (isRunningCluster(id)) pace(true, 1)
-  }
-  const refusal = refusalIn(world.getState())
-  if (refusal) throw new Error(refusal.message)
+  await worldReaches(
+    ({ scenarioRun, refused }) => scenarioRun !== undefined || (!!refused && refused !== earlier),
+    signal,
+  )
+  const { scenarioRun, refused } = world.getState()
+  if (!scenarioRun) throw new Error(refused?.message)
+}
+
+/** Plays the setup of the scenario that has begun. Resolves once its clock has started. */
+export async function runSetup(signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted()
+  playSetup()
+  await worldReaches(isSetUp, signal)
 }
 
 /** The fields of a `boot` that starts the scenario too. Undefined if that takes a request of its own, as an exam does. */

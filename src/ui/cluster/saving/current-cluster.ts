@@ -64,7 +64,7 @@ export interface Opening {
   /** A failed one can still boot, if the user tries again. */
   status: "requested" | "failed" | "booted"
   canBeSaved: boolean
-  readonly lock: ClusterLock
+  lock: ClusterLock
   readonly resolve: (outcome: OpeningOutcome) => void
   readonly onReplayed: OpeningOptions["onReplayed"]
 }
@@ -105,6 +105,16 @@ export function assignActivity(activity: string): void {
   for (const opening of openings.values())
     if (opening.status === "booted") opening.cluster = { ...opening.cluster, activity }
   currentCluster.setState({ activity })
+}
+
+/** Gives an ID to the cluster of this request, which has had none, unless another has been requested since. */
+export function assignId(openingId: OpeningId, id: string): void {
+  const opening = openings.get(openingId)
+  if (!opening || currentCluster.getState().isBeingReplaced) return
+  opening.cluster = { ...opening.cluster, id }
+  opening.lock = lockCluster(id)
+  rememberCluster(id)
+  currentCluster.setState({ id })
 }
 
 function close(id: OpeningId, message = "", failure?: OpeningFailure): void {

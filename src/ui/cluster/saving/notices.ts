@@ -9,6 +9,7 @@ import { storage } from "../../platform/storage.ts"
 export interface Notice {
   readonly say:
     | "unreadable"
+    | "damagedLink"
     | "memory"
     | "linked"
     | `another_${"same" | "differs" | "unknown"}`

@@ -1,15 +1,21 @@
 import { requestSave } from "../engine/connection.ts"
 import { world } from "../engine/world.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
-import { clusterStore, refreshClusters } from "./cluster-list.ts"
+import { clusterStore, deleteCluster, refreshClusters } from "./cluster-list.ts"
 import { hasInputs, sandboxActivity, type SavedCluster } from "./cluster-store.ts"
-import { currentCluster, isRunningCluster, reachableClusters, type ClusterIdentity } from "./current-cluster.ts"
+import {
+  assignId,
+  currentCluster,
+  isRunningCluster,
+  reachableClusters,
+  type ClusterIdentity,
+} from "./current-cluster.ts"
 import { updateLastPosition } from "./last-position.ts"
 import { showNotice, showNoticeOnce } from "./notices.ts"
 import { requestPersistence } from "./persistence.ts"
 import { lockCluster } from "./tab-lock.ts"
 import { takeBackClusters } from "./take-back.ts"
-import { dropUnwritten, recoverUnwritten } from "./unwritten.ts"
+import { dropUnwritten, isKept, keepUnwritten, recoverUnwritten } from "./unwritten.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 
 const inProgress = new Set<Promise<unknown>>()
@@ -47,6 +53,31 @@ export async function saveCluster(): Promise<Saved | undefined> {
 /** A cluster that has failed is left as it was last saved, because its inputs could fail it again. */
 export async function saveUnlessFailed(): Promise<void> {
   if (!isEmbedded && !world.getState().failed && reachableClusters().size > 0) await saveCluster()
+}
+
+/**
+ * Saves the running cluster, which has had no ID, under this one. With `mustBeKept`, it stays without an ID if the
+ * browser has no room for it. "stopped" means that the cluster has failed or was replaced first.
+ */
+export function saveClusterAs(id: string, mustBeKept: boolean): Promise<"saved" | "full" | "stopped"> {
+  const lock = lockCluster(id)
+  const saving = storeAs(id, mustBeKept).finally(lock.release)
+  track(saving)
+  return saving
+}
+
+async function storeAs(id: string, mustBeKept: boolean): ReturnType<typeof saveClusterAs> {
+  const [{ activity }, openingId] = [currentCluster.getState(), world.getState().booted?.id]
+  const response = await requestSave()
+  if (!response || response.openingId !== openingId || world.getState().failed) return "stopped"
+  await storeCluster({ id, activity }, response.saved)
+  keepUnwritten(clusterStore)
+  if (mustBeKept && !isKept(clusterStore, id)) {
+    await deleteCluster(id)
+    return "full"
+  }
+  assignId(openingId, id)
+  return "saved"
 }
 
 async function storeCluster({ id, activity }: ClusterIdentity, saved: Saved): Promise<void> {

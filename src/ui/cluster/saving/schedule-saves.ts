@@ -42,8 +42,8 @@ export function saveHiddenExam(save: () => void): void {
 }
 
 /**
- * Requests a save right behind each input and each change to the moments. The engine answers in order, so the page has the save before it shows the
- * input's effect. Inputs during a save share the next one.
+ * Requests a save right behind each input, each change to the moments and an exam's opening. The engine answers in
+ * order, so the page has the save before it shows the input's effect. Inputs during a save share the next one.
  */
 export function saveAfterInputs(save: () => Promise<unknown>): void {
   let isSaving = false
@@ -61,6 +61,8 @@ export function saveAfterInputs(save: () => Promise<unknown>): void {
   world.subscribe((state, before) => {
     // The store changes just before the engine is told.
     if (state.moments !== before.moments && state.booted === before.booted) queueMicrotask(saveNow)
+    // Reopening a save from an exam's setup would start its clock again.
+    if (state.exam && before.scenarioRun?.status === "setting" && state.scenarioRun?.status === "playing") saveNow()
   })
 }
 

@@ -14,6 +14,10 @@ export function keepUnwritten(store: ClusterStore): void {
   }
 }
 
+/** Whether the next page will find some save of a listed cluster, if it finds anything that this one has stored. */
+export const isKept = (store: ClusterStore, id: string): boolean =>
+  !store.unwritten().some((cluster) => cluster.id === id) || storage.getItem(prefix + id) !== null
+
 export const dropUnwritten = (id: string): void => storage.removeItem(prefix + id)
 
 /** Writes the saves that earlier pages could not finish, unless a later save exists. */

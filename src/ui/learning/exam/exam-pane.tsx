@@ -22,7 +22,8 @@ import { occasionOf } from "../scenario/exam-occasion.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 import { LiveAlerts } from "../scenario/incident/live-alerts.tsx"
 import { OwnOutageNotice } from "../scenario/incident/own-outage.tsx"
-import { navigate } from "../../navigation/navigate.ts"
+import { navigate, useScreen } from "../../navigation/navigate.ts"
+import { isOpening } from "../../navigation/screen.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 import { watchRun } from "../scenario/runner/watch-run.ts"
 import { TimeFactorLabel } from "../course/extra-time-note.tsx"
@@ -36,6 +37,8 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
   const run = useWorld(({ scenarioRun }) => scenarioRun)
   const hasInstructorTools = useCan("useInstructorTools")
   const isLoading = useCurrentCluster(({ until }) => until !== undefined)
+  // An exam without a setup has its tasks before it is saved.
+  const isStarting = useScreen(isOpening)
   const pane = useRef<HTMLElement>(null)
   const endedAt = run?.endedAt
   useEffect(watchRun, [])
@@ -61,7 +64,7 @@ export function ExamPane({ exam }: { readonly exam: ExamView }): ReactNode {
         <TimeFactorLabel factor={run?.timeFactor} />
       </div>
       {run && <AttemptNote scenarioRun={run} />}
-      {!run || isLoading || run.status === "setting" ? (
+      {!run || isLoading || isStarting || run.status === "setting" ? (
         <p className="text-muted">
           {t(isLoading ? (exam.canPause ? "exam>restoring" : "exam>restoringRunning") : "scenario>preparing")}
         </p>

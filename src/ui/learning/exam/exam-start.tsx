@@ -8,7 +8,8 @@ import { descriptionIn } from "../scenario/scenario-store.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
 import { spanText } from "../../platform/time.ts"
-import { countAttempt, savedAttempts } from "./attempts.ts"
+import { savedAttempts } from "../scenario/attempts/exam-count.ts"
+import { newAttempt } from "./new-attempt.ts"
 import { assignmentsIn, useLibrary } from "../course/library.ts"
 import { runLog } from "../course/run-log.ts"
 import { attemptStartIn } from "../../../worker/grading/sheets/runs.ts"
@@ -20,12 +21,10 @@ import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
 import { runOf, type Scenario, type Destination } from "../../navigation/destination.ts"
 import { openCluster, returnToScenario } from "../../navigation/links.ts"
 import { navigate } from "../../navigation/navigate.ts"
-import { examActivity } from "../../cluster/saving/activity.ts"
 import { extendedLimit } from "../../../core/base/time-limit.ts"
 import { useExtraTime } from "../course/extra-time.ts"
 import { UntimedChoice } from "../course/extra-time-note.tsx"
 import { planRun } from "../scenario/attempts/plan-run.ts"
-import { askBeforeEnding } from "../../view-state/end-question.ts"
 
 /** Asks for the student's name. The task is not shown until the exam starts. */
 export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactNode {
@@ -48,24 +47,23 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
     if (earlier) form.current?.scrollIntoView({ block: "end" })
   }, [earlier])
   const name = student.trim() || t("exam>anonymous")
-  const start = async (): Promise<void> => {
+  /** A new attempt, unless the student must first choose between it and an unfinished one. */
+  const firstChoice = async (): Promise<Destination | undefined> => {
     const planned = await planRun(runOf(scenario).setup, name)
-    if (planned?.displaces?.losesPoints && !(await askBeforeEnding("replace"))) return
-    await navigate(newAttempt(scenario, name, isUntimed))
-  }
-  const submit = async (): Promise<void> => {
-    if (earlier) return openCluster(earlier.id)
     const found = (await savedAttempts(scenario, name)).find((each) => !hasEnded(each))
-    if (found) setEarlier(found)
-    else await start()
+    if (!found || planned?.continues) return newAttempt(scenario, name, isUntimed)
+    setEarlier(found)
+    return undefined
   }
+  const submit = (): void => (earlier ? openCluster(earlier.id) : void navigate(firstChoice()))
+  const startAgain = (): void => void navigate(newAttempt(scenario, name, isUntimed, earlier))
   return (
     <form
       ref={form}
       className="grid scroll-mb-3 gap-3"
       onSubmit={(event) => {
         event.preventDefault()
-        void submit()
+        submit()
       }}
     >
       <p className="whitespace-pre-line">
@@ -102,7 +100,7 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
         <Button variant="primary" type="submit">
           {t(earlier ? "exam>continueEarlier" : `exam>start>${occasionOf(script.taskSet ?? "")}`)}
         </Button>
-        {earlier && <Button onClick={() => void start()}>{t("exam>startAgain")}</Button>}
+        {earlier && <Button onClick={startAgain}>{t("exam>startAgain")}</Button>}
         {current && !earlier && (
           <Button onClick={returnToScenario}>
             {current.student === t("exam>anonymous")
@@ -118,12 +116,3 @@ export function ExamStart({ scenario }: { readonly scenario: Scenario }): ReactN
 /** Only an assigned exam's attempts are logged. Another may be opened again, to download its result. */
 const hasEnded = (cluster: SavedCluster): boolean =>
   runLog.getState().some(({ startedAt, endedAt }) => startedAt === attemptStartIn(cluster) && endedAt !== undefined)
-
-async function newAttempt(scenario: Scenario, student: string, isUntimed: boolean): Promise<Destination> {
-  const attempt = await countAttempt(scenario, student)
-  return {
-    ...runOf(scenario),
-    activity: examActivity(scenario.name, student, attempt),
-    exam: { student, attempt, isUntimed },
-  }
-}

@@ -16,7 +16,7 @@ import {
   shownResult,
 } from "../../../worker/grading/sheets/attempts.ts"
 import { useRunLog } from "../course/run-log.ts"
-import { incidentNameOf } from "../scenario/attempts/plan-run.ts"
+import { incidentNameOf } from "../scenario/attempts/assigned-run.ts"
 import { savedNameOf } from "../../../teaching/lessons/assignments.ts"
 import { normalizeStudent } from "../../../core/base/student-name.ts"
 import { gradingCaveat } from "../scenario/grading-caveat.ts"
@@ -50,8 +50,10 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   const clusters = useSavedClusters((state) => state.clusters)
   const isListed = useSavedClusters((state) => state.isListed)
   const openName = useCurrentCluster(({ activity }) => scenarioOfActivity(activity))
+  // A start that was interrupted before it was saved cannot be returned to.
+  const isSaved = useCurrentCluster(({ id }) => id !== "")
   const running = useWorld(({ scenarioRun: run }) => {
-    if (!run || run.isOfLesson || run.endedAt !== undefined) return undefined
+    if (!isSaved || !run || run.isOfLesson || run.endedAt !== undefined) return undefined
     const code = parseCode(run.incident ?? "")
     return code ? scenarioNameOf(code) : openName || run.title
   })

@@ -9,7 +9,7 @@ import { library, loadLibrary } from "../course/library.ts"
 import { progressStore } from "../course/progress.ts"
 import { studentStore } from "../course/student.ts"
 import { gradableIn, handInFile } from "../home/hand-in-file.ts"
-import { incidentNameOf } from "../scenario/attempts/plan-run.ts"
+import { incidentNameOf } from "../scenario/attempts/assigned-run.ts"
 import { runLog } from "../course/run-log.ts"
 
 /** The ids of the drills, incidents and exams, by the names under which their clusters are saved. */

@@ -17,7 +17,7 @@ vi.mock("../../cluster/saving/cluster-list.ts", () => ({
 vi.mock("../../cluster/saving/save.ts", () => ({ saveUnlessFailed: async () => {} }))
 vi.mock("../course/progress.ts", () => ({ progressStore: createStore(() => ({ journeys: {}, scenarios: {} })) }))
 vi.mock("../course/run-log.ts", () => ({ runLog: createStore(() => []) }))
-vi.mock("../scenario/attempts/plan-run.ts", () => ({ incidentNameOf: async () => "incident-a2-1" }))
+vi.mock("../scenario/attempts/assigned-run.ts", () => ({ incidentNameOf: async () => "incident-a2-1" }))
 vi.mock("../course/library.ts", () => {
   const assignments = [
     { kind: "lesson", id: "week-1", name: "pods" },

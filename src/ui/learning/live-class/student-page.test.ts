@@ -58,7 +58,7 @@ vi.doMock("../course/run-log.ts", () => ({
   runLog: createStore(() => [{ assignment: "w1-dns" }, { assignment: "other" }]),
 }))
 vi.doMock("../lesson/lesson-store.ts", () => ({ lessonStore }))
-vi.doMock("../scenario/attempts/plan-run.ts", () => ({ incidentNameOf: async () => ownIncident }))
+vi.doMock("../scenario/attempts/assigned-run.ts", () => ({ incidentNameOf: async () => ownIncident }))
 vi.doMock("../home/assignment-status.ts", () => ({
   useAssignmentStatus:
     () =>

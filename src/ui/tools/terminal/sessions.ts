@@ -23,10 +23,10 @@ import type { SessionEnvironment } from "./session-contract.ts"
 import { Session } from "./session.ts"
 import { readTerminal, storeTerminal } from "./stored-terminal.ts"
 import { closeShell, restoreShells, terminalTabs, type TerminalTab } from "../../cluster/engine/terminal-tabs.ts"
-import { isNavigating, navigation } from "../../navigation/navigate.ts"
+import { currentScreen, isNavigating, navigation } from "../../navigation/navigate.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { setTabActivity, startLatestCommand, updateLatestCommand } from "../../view-state/terminal-activity.ts"
-import { hidesCluster } from "../../navigation/screen.ts"
+import { comingSetup, hidesCluster } from "../../navigation/screen.ts"
 
 const sessions = new Map<string, Session>()
 
@@ -162,7 +162,10 @@ let leftLine: string | undefined
 /** Shows the shells that a cluster had before, once it has opened. */
 function restoreOnce(): void {
   if (cluster !== undefined || !hasFrame()) return
-  cluster = currentCluster.getState().id
+  const { id } = currentCluster.getState()
+  // A run that is starting gets its ID when it is saved.
+  if (id === "" && comingSetup(currentScreen())) return
+  cluster = id
   const shells = readTerminal(cluster)
   if (shells.length === 0) return
   leftLine = shells.find(({ isShown }) => isShown)?.line

@@ -11,7 +11,7 @@ interface Cluster {
 const branchesOf = (saved: object): readonly JsonObject[] => listAt(saved as JsonObject, "branches")
 
 /** The body of the input that started its lesson or scenario; empty if there is none. */
-function startIn({ saved }: Cluster): JsonObject {
+export function startIn({ saved }: Cluster): JsonObject {
   const inputs = branchesOf(saved).flatMap((branch) => listAt(branch, "inputs"))
   const start = inputs.find((input) => textAt(input, "body", "type") === "play/start")?.["body"]
   return isObject(start) ? start : {}

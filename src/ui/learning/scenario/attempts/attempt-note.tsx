@@ -15,7 +15,6 @@ import {
   type RunAssignment,
   type RunHistory,
 } from "../../../../worker/grading/sheets/attempts.ts"
-import { attemptStartIn } from "../../../../worker/grading/sheets/runs.ts"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { openDebrief } from "../../../cluster/engine/connection.ts"
 import { useWorld } from "../../../cluster/engine/world.ts"
@@ -29,8 +28,9 @@ import { useRunLog } from "../../course/run-log.ts"
 import { useStudent } from "../../course/student.ts"
 import { runAgain } from "../runner/actions.ts"
 import { useLoggedRun, type LoggedRun } from "./open-run.ts"
-import { drawOfRun, findAssigned } from "./plan-run.ts"
+import { drawOfRun, findAssigned } from "./assigned-run.ts"
 import { attemptText } from "./text.ts"
+import { unfinishedAttempt, type UnfinishedAttempt } from "./unfinished-attempt.ts"
 
 interface NoteProps {
   readonly title: string
@@ -70,11 +70,27 @@ function describe(history: RunHistory, run: PlannedRun, hasDebrief: boolean): No
   }
 }
 
+function describeUnfinished(history: RunHistory, attempt: UnfinishedAttempt, hasDebrief: boolean): NoteProps {
+  const { record, cluster, isStartInterrupted } = attempt
+  if (isStartInterrupted) {
+    const { title, sentences } = describe(history, record, hasDebrief)
+    return { title, sentences: [attemptText("interrupted"), ...sentences] }
+  }
+  return {
+    title: attemptText("terms>unfinished"),
+    sentences: [
+      attemptText("unfinished", { number: numberOf(history, record) }),
+      practiceReason(history, nextRun(record.draw)) && attemptText("thenPractice"),
+      cluster === undefined && attemptText("noCluster"),
+    ],
+  }
+}
+
 /** For a start page. It is empty unless the course assigns the scenario. */
 export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): ReactNode {
   const [assignment, setAssignment] = useState<RunAssignment>()
   const [runs, student] = [useRunLog(), useStudent()]
-  const clusters = useSavedClusters((state) => state.clusters)
+  const { clusters, isListed } = useSavedClusters((state) => state)
   // Opening an incident reports why it cannot be drawn.
   useEffect(
     () =>
@@ -84,22 +100,15 @@ export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): 
       ),
     [scenario],
   )
-  if (!assignment || student === "") return null
+  if (!assignment || student === "" || !isListed) return null
   const history = { assignment, runs }
   const draw = drawOfRun(assignment, scenario.seed, isExam(scenario) ? student : undefined)
-  const open = runs.find(
-    (run) =>
-      run.assignment === assignment.id && run.draw === draw && isOpen(history, run) && !practiceReason(history, run),
-  )
-  const cluster = open && clusters.find((each) => attemptStartIn(each) === open.startedAt)
+  const unfinished = unfinishedAttempt(history, draw, clusters)
+  const { cluster } = unfinished ?? {}
   const hasDebrief = !isExam(scenario) || showsSolutions(scenario)
-  const number = open && numberOf(history, open)
-  const reason = practiceReason(history, nextRun(draw))
-  const note = open
-    ? {
-        title: attemptText("terms>unfinished"),
-        sentences: [attemptText("unfinished", { number }), reason && attemptText("thenPractice")],
-      }
+  const number = unfinished && numberOf(history, unfinished.record)
+  const note = unfinished
+    ? describeUnfinished(history, unfinished, hasDebrief)
     : describe(history, nextRun(draw), hasDebrief)
   return (
     <Note {...note}>
@@ -107,7 +116,7 @@ export function NextAttemptNote({ scenario }: { readonly scenario: Scenario }): 
         <ButtonRow>
           <Button
             variant="primary"
-            onClick={() => void navigate({ type: "cluster", id: cluster.id, plays: assignment.kind !== "exam" })}
+            onClick={() => void navigate({ type: "cluster", id: cluster, plays: assignment.kind !== "exam" })}
           >
             {attemptText("resume", { number })}
           </Button>

@@ -42,6 +42,8 @@ async function openTab(): Promise<Tab> {
     library: createStore(() => ({})),
     assignmentsIn: () => [{ id: "drill", kind: "drill" }],
   }))
+  const { currentCluster } = await import("../../../cluster/saving/current-cluster.ts")
+  currentCluster.setState({ id: "copy" })
   const { followAttempts } = await import("./follow-attempt.ts")
   followAttempts()
   return {

@@ -27,7 +27,9 @@ function follow(): void {
   const view = state.scenarioRun
   const run = loggedRun(view?.attempt?.startedAt, assignmentsIn(library.getState()), runLog.getState())
   protectBranch(run?.record.inputs?.branch)
-  if (!view || !run || currentCluster.getState().until !== undefined) return
+  const { id: cluster, until } = currentCluster.getState()
+  // A cluster has no ID until its run is saved.
+  if (!view || !run || cluster === "" || until !== undefined) return
   const { record } = run
   if (!view.isAfterAnswer && practiceReason(run, record) === "sawAnswer") allowPractice()
   const hasEnded = view.endedAt !== undefined && view.status !== "broken"
@@ -35,7 +37,7 @@ function follow(): void {
     ? view.taskList?.tasks.some(({ review }) => review !== undefined) === true
     : view.curtain !== "down" && view.status !== "broken"
   const progress = isOpen(run, record) && (hasEnded || !inHistory(state)) && progressOf(view, run)
-  const progressKey = JSON.stringify([currentCluster.getState().id, progress])
+  const progressKey = JSON.stringify([cluster, progress])
   const hasProgressed = progressKey !== recordedProgress
   recordedProgress = progressKey
   const change: Partial<RunRecord> = {
@@ -65,7 +67,7 @@ function progressOf(view: ScenarioRunView, run: LoggedRun): Partial<RunRecord> {
     ...(attempt && {
       inputs: { ...attempt.inputs, branch: world.getState().branch, ...(endedAt !== undefined && { endedAt }) },
     }),
-    ...(!wasEndedByHand(view) && { score: { points, pointsMax, passed: status === "passed" } }),
+    ...(status !== "setting" && !wasEndedByHand(view) && { score: { points, pointsMax, passed: status === "passed" } }),
     hintDebt: [...read].reduce((sum, [hint, cost]) => (hint in opened ? sum : sum + cost), 0),
   }
 }

@@ -10,13 +10,13 @@ import {
 import { inOtherTab, type SettledScreen } from "../../../navigation/screen.ts"
 import { ensureCluster } from "../../../cluster/opening/choose-cluster.ts"
 import { refreshClusters } from "../../../cluster/saving/cluster-list.ts"
-import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
-import { startScenario } from "../../../cluster/opening/start-scenario.ts"
+import { beginScenario, runSetup } from "../../../cluster/opening/start-scenario.ts"
 import { isInOtherTab } from "../../../cluster/saving/tab-lock.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
 import { packageHost } from "../../../platform/package-host.ts"
 import { clusterSeedOf, startInputOf } from "./actions.ts"
-import { addRuns } from "../../course/run-log.ts"
+import { randomId } from "../../../platform/random-id.ts"
+import { saveAndCount } from "../attempts/count-run.ts"
 import { planRun } from "../attempts/plan-run.ts"
 import { readChoice } from "./read.ts"
 import { watchRun } from "./watch-run.ts"
@@ -72,21 +72,26 @@ async function resumed({ startedAt, endedAt }: RunRecord): Promise<Destination> 
   return cluster ? { type: "cluster", id: cluster.id, plays: endedAt === undefined, ifMissing: courseHome } : courseHome
 }
 
-export async function routeRun(
-  { setup, activity, speed = 1, exam }: DestinationOf<"run">,
-  { signal, redirect }: RouteContext,
-): Promise<SettledScreen> {
+export async function routeRun(run: DestinationOf<"run">, context: RouteContext): Promise<SettledScreen> {
+  const { setup, activity, speed = 1, exam, ends } = run
+  const { signal, show, redirect } = context
   watchRun()
-  // An exam's start page has asked already.
-  const displaced = exam ? undefined : (await planRun(setup, undefined))?.displaces
-  if (displaced && !(await askBeforeEnding(displaced.losesPoints ? "replace" : "newRun", signal)))
-    return redirect(await resumed(displaced.attempt))
-  // Plan the run again, because another tab may have shown the answer while the question was open.
   const planned = await planRun(setup, exam?.student)
+  signal.throwIfAborted()
+  const { continues, displaces } = planned ?? {}
+  if (continues?.cluster !== undefined) return redirect(await resumed(continues.record))
+  if (displaces && displaces.attempt.startedAt !== ends) {
+    const goesAhead = await askBeforeEnding(displaces.losesPoints ? "replace" : "newRun", signal)
+    // The run is planned again, because another tab may have shown the answer while the question was open.
+    return redirect(goesAhead ? { ...run, ends: displaces.attempt.startedAt } : await resumed(displaces.attempt))
+  }
   // An LMS counts the attempts of a package. The stamp gives its run the policy of assigned work.
   const stamp = planned?.stamp ?? (packageHost && { startedAt: Date.now(), number: 1 })
-  await startScenario(
+  const cluster = randomId()
+  await beginScenario(
     {
+      // An embed neither saves nor counts.
+      id: isEmbedded ? cluster : "",
       seed: clusterSeedOf(setup.cluster),
       topology: setup.cluster,
       activity,
@@ -97,13 +102,14 @@ export async function routeRun(
         ...(exam?.isUntimed && { timeFactor: "untimed" }),
         ...(stamp && { attempt: stamp }),
       },
-      onCreated(cluster) {
-        noteStarted(cluster, setup)
-        if (planned) addRuns([planned.record])
-      },
+      onCreated: () => noteStarted(cluster, setup),
     },
     signal,
   )
+  if (!isEmbedded && !(await saveAndCount(cluster, run, planned, signal))) return redirect(run)
+  const type = exam ? "exam" : "scenario"
+  show({ type, status: "opening", setup, activity, cluster })
+  await runSetup(signal)
   if (speed !== 1) pace(true, speed)
-  return { type: exam ? "exam" : "scenario", status: "open", cluster: currentCluster.getState().id }
+  return { type, status: "open", cluster }
 }
