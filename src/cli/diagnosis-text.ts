@@ -10,13 +10,13 @@ import { micros } from "../core/base/time.ts"
 import type { Input } from "../core/sim/recording.ts"
 import { hasAnswered } from "../teaching/coach/attempts.ts"
 import type { Comparison } from "../teaching/why/solution/describe.ts"
-import { runnerStateIn } from "../worker/history/scenario-runs.ts"
 import { comparerOf, type CompareCheck } from "../worker/session/goal-feedback/solution-comparison.ts"
 import { isComparable, taskOf } from "../worker/session/goal-feedback/task-checks.ts"
 import { diagnoseCheck } from "../worker/session/goal-feedback/task-diagnosis.ts"
 import { replay } from "../world/cluster/cluster.ts"
 import { terminalAt } from "../world/cluster/hosts.ts"
 import type { ScenarioRunView } from "../world/scenarios/view.ts"
+import { runnerStateIn } from "../world/scenarios/run-state.ts"
 
 /**
  * What "Why?" says about an object's current state, with nothing hidden. `key` is like "deployments/shop/web" or

@@ -6,7 +6,7 @@ import { parseSaved } from "../world/cluster/recording/read.ts"
 import type { Micros } from "../core/base/time.ts"
 import type { Outcomes, Recording, Saved } from "../core/sim/recording.ts"
 import { readFileAt } from "./kubectl/files.ts"
-import { retime } from "../world/cluster/recording/retime.ts"
+import { retime } from "../world/cluster/recording/retiming/retime.ts"
 
 /** One history from a recording: the branch that was displayed, up to the time at which it was saved. */
 export interface Recorded {

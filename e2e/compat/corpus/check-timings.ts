@@ -1,20 +1,20 @@
 import { expect } from "vitest"
+import { goalIn } from "../../../src/world/cluster/outcomes.ts"
 import { replayAltered } from "./altered/engine.ts"
 import type { Timings } from "./altered/timings.ts"
-import { corrections, recordingNamed, timingDependent } from "./files.ts"
+import { corrections, recordingNamed } from "./files.ts"
 
 export type NamedText = readonly [name: string, text: string]
 
 const isCorrected = (name: string, subject: string): boolean =>
   corrections.some((each) => each.recording === name && each.subject === subject)
 
-const listedSubjects = (name: string, timings: Timings): readonly string[] =>
-  timingDependent
-    .filter(({ recordings, engines }) => recordings.includes(name) && engines.includes(timings))
-    .flatMap(({ subjects }) => subjects)
-
 /** On an engine with these timings, each recording must have its outcomes, and each result its points without a flag. */
-export async function expectSameOutcomes(timings: Timings, recordings: readonly NamedText[]): Promise<void> {
+export async function expectSameOutcomes(
+  timings: Timings,
+  recordings: readonly NamedText[],
+  isCompared: (subject: string) => boolean = () => true,
+): Promise<void> {
   const replays = await replayAltered(
     timings,
     recordings.map(([, text]) => text),
@@ -27,21 +27,20 @@ export async function expectSameOutcomes(timings: Timings, recordings: readonly 
       { subject: "Points", recorded: points, replayed: graded?.points },
       { subject: "Status", recorded: "ok", replayed: graded?.status ?? "ok" },
     ]
-    const found = [...differences, ...grade].filter(({ recorded, replayed }) => recorded !== replayed)
-    const listed = listedSubjects(name, timings)
-    const unlisted = found.filter(({ subject }) => !isCorrected(name, subject) && !listed.includes(subject))
-    const stale = listed.filter((subject) => !found.some((each) => each.subject === subject))
-    return [
-      ...unlisted.map((difference) => ({ name, ...difference })),
-      ...stale.map((subject) => ({ name, listedButNoLongerOccurs: subject })),
-    ]
+    return [...differences.filter(({ subject }) => isCompared(subject)), ...grade]
+      .filter(({ subject, recorded, replayed }) => recorded !== replayed && !isCorrected(name, subject))
+      .map((difference) => ({ name, ...difference }))
   })
   expect(problems, 'see "Other timings" in README.md').toEqual([])
 }
 
+/** Of the outcomes, compares only the goals. Others, such as which Pods a failed node had, can depend on timing. */
+export const expectSamePoints = (timings: Timings, recordings: readonly NamedText[]): Promise<void> =>
+  expectSameOutcomes(timings, recordings, (subject) => goalIn(subject) !== undefined)
+
 /** The same, for recordings of the corpus. */
 export const expectSameInCorpus = (timings: Timings, names: readonly string[]): Promise<void> =>
-  expectSameOutcomes(
+  expectSamePoints(
     timings,
     names.map((name) => [name, recordingNamed(name).text]),
   )

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { readArchive } from "../../../src/tooling/archive/store.ts"
 import { differencesOf } from "./check-corpus.ts"
-import { corrections, ofKind, recordingNamed, recordings, timingDependent } from "./files.ts"
+import { corrections, ofKind, recordingNamed, recordings } from "./files.ts"
 
 test.each(readArchive("lessons"))("the corpus has every lesson, drill and exam of $release", ({ release, content }) => {
   const scenarios = readArchive("scenarios").find((each) => each.release === release)?.content ?? {}
@@ -13,11 +13,6 @@ test.each(readArchive("lessons"))("the corpus has every lesson, drill and exam o
 
 test("each correction names a recording and gives a reason", () => {
   expect(corrections.filter(({ recording, reason }) => !recordings.includes(recording) || !reason?.trim())).toEqual([])
-})
-
-test.each(timingDependent)("no goal or grade may depend on timing in $recordings", (listed) => {
-  expect(recordings).toEqual(expect.arrayContaining([...listed.recordings]))
-  expect(listed.subjects.filter((subject) => /^(Goal|Points|Status|Cost)/.test(subject))).toEqual([])
 })
 
 test("a different exit code, goal, score or identifier is reported", () => {

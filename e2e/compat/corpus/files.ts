@@ -2,7 +2,6 @@ import { readdirSync, readFileSync } from "node:fs"
 import { assert } from "../../../src/core/base/assert.ts"
 import { readArchive, type ArchiveParts } from "../../../src/tooling/archive/store.ts"
 import listed from "./corrections.json" with { type: "json" }
-import listedAsTimed from "./timing-dependent.json" with { type: "json" }
 
 /** An intended difference between a recording and its replay. */
 export interface Correction {
@@ -11,15 +10,6 @@ export interface Correction {
   readonly subject: string
   /** The value in the replay. */
   readonly value: string
-  readonly reason: string
-}
-
-/** Outcomes that no wait can restore, and that therefore differ on engines with other timings. */
-export interface TimingDependent {
-  readonly recordings: readonly string[]
-  /** Names in altered/timings.ts. */
-  readonly engines: readonly string[]
-  readonly subjects: readonly string[]
   readonly reason: string
 }
 
@@ -39,8 +29,6 @@ export function recordingNamed(name: string): ArchiveParts["corpus"][string] {
 }
 
 export const corrections: readonly Correction[] = listed
-
-export const timingDependent: readonly TimingDependent[] = listedAsTimed
 
 export const ofKind = (kind: string): string[] => recordings.filter((name) => name.includes(`/${kind}/`))
 

@@ -20,6 +20,11 @@ const settlingTime = seconds(10)
 
 type Corpus = ArchiveParts["corpus"]
 
+interface Solver {
+  readonly name: string
+  readonly solve: () => readonly HeadlessCluster[]
+}
+
 /** What the page would download: the result file of an exam, or else the recording. */
 async function download(cluster: HeadlessCluster): Promise<string> {
   const page = new FakePage(1)
@@ -34,7 +39,10 @@ async function download(cluster: HeadlessCluster): Promise<string> {
   return JSON.stringify(page.last("result")?.result ?? page.last("saved")?.saved)
 }
 
-async function record(name: string, branches: readonly HeadlessCluster[]): Promise<Corpus> {
+/** Solves one item, and returns a recording of each of its branches. */
+export async function record({ name, solve }: Solver): Promise<Corpus> {
+  provideQuickJs(readQuickJs)
+  const branches = solve()
   const recorded: Record<string, Corpus[string]> = {}
   for (const [index, cluster] of branches.entries()) {
     cluster.run(settlingTime)
@@ -43,7 +51,6 @@ async function record(name: string, branches: readonly HeadlessCluster[]): Promi
     assert(differences.length === 0, `${name} replays`)
     recorded[index === branches.length - 1 ? name : `${name}-before-rewind`] = { text, identifiers }
   }
-  console.log(`  ${name}`)
   return recorded
 }
 
@@ -52,15 +59,22 @@ const scenariosIn = (folder: string): readonly string[] =>
     .map((path) => join(builtinLessons, folder, path))
     .filter((file) => /^kind: Scenario$/m.test(readFileSync(file, "utf8")))
 
-/** Solves every built-in drill, exam and lesson. */
+const solverOf = (name: string, solve: () => readonly HeadlessCluster[]): Solver => ({ name, solve })
+
+/** Every built-in drill, exam and lesson. */
+export const solvers = (): readonly Solver[] => [
+  ...scenariosIn("scenarios").map((file) => solverOf(`drills/${basename(file, ".yaml")}`, () => [solveDrill(file)])),
+  ...scenariosIn("exams").map((file) => solverOf(`exams/${basename(file, ".yaml")}`, () => [solveExam(file)])),
+  ...lessonFoldersIn(builtinLessons)
+    .filter((folder) => /^\d/.test(basename(folder)))
+    .map((folder) => solverOf(`lessons/${basename(folder).replace(/^\d+-/, "")}`, () => solveLesson(folder))),
+]
+
 export async function recordCorpus(): Promise<Corpus> {
-  provideQuickJs(readQuickJs)
   const corpus: Corpus = {}
-  for (const file of scenariosIn("scenarios"))
-    Object.assign(corpus, await record(`drills/${basename(file, ".yaml")}`, [solveDrill(file)]))
-  for (const file of scenariosIn("exams"))
-    Object.assign(corpus, await record(`exams/${basename(file, ".yaml")}`, [solveExam(file)]))
-  for (const folder of lessonFoldersIn(builtinLessons).filter((each) => /^\d/.test(basename(each))))
-    Object.assign(corpus, await record(`lessons/${basename(folder).replace(/^\d+-/, "")}`, solveLesson(folder)))
+  for (const solver of solvers()) {
+    Object.assign(corpus, await record(solver))
+    console.log(`  ${solver.name}`)
+  }
   return corpus
 }

@@ -7,7 +7,7 @@ import { parseSaved } from "../../../src/world/cluster/recording/read.ts"
 import type { RunnerState } from "../../../src/world/scenarios/run-state.ts"
 import { viewScenarioRun } from "../../../src/world/scenarios/view.ts"
 import { IdentifierLog, type Identifiers } from "./identifiers.ts"
-import { retime } from "../../../src/world/cluster/recording/retime.ts"
+import { retime } from "../../../src/world/cluster/recording/retiming/retime.ts"
 
 /** What the current engine makes of a recording. */
 export interface Replayed {

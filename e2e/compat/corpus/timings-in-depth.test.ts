@@ -32,15 +32,14 @@ test("they are kept once this engine has saved the results", async () => {
 const sampled = [...sampleCases(ofKind("lessons"), 2), ...sampleCases([...ofKind("drills"), ...ofKind("exams")], 1)]
 
 describe.each(sampleCases(["slower", "faster"] as const, 1))("on the %s engine", (timings) => {
-  test.each([...groupBy(sampled, dirname)])("%s keep their outcomes and points", (_, names) =>
+  test.each([...groupBy(sampled, dirname)])("%s keep their goals and points", (_, names) =>
     expectSameInCorpus(timings, names),
   )
 })
 
 test.each([
-  ["a command waits for the Pods that were ready", "0.2.0/lessons/statefulsets"],
-  ["a command waits for a Pod to be replaced", "0.3.0/lessons/hardening"],
-  ["the first command waits for the setup", "0.3.0/lessons/drift"],
+  ["a command waits for the Pods that were ready", "0.2.0/lessons/volumes"],
+  ["the first command waits for the setup", "0.2.0/lessons/overlay"],
   ["a lesson's step waits for the goal of the one before", "0.4.0/lessons/start"],
   ["the saved moment waits for the verdict", "0.2.0/drills/zone-loss"],
 ])("on the slower engine, %s", (_, name) => expectSameInCorpus("slower", [name]))

@@ -18,6 +18,13 @@ import type {
 import type { Table } from "../base/table.ts"
 import type { CommitDraft } from "../git/drafts.ts"
 import type { CommitDating } from "./commit-times.ts"
+import type { Input, Milestones } from "./recording.ts"
+
+/** What a kernel shows of its commands and programs. */
+export interface Inspectable {
+  readonly outcomes: Table<string, string>
+  inspect(program: string): readonly State[]
+}
 
 /** The part of a host's record that every shard has. A shard is a kernel that runs some of the hosts. */
 export type HostEntry = Pick<Host, "spec" | "removed">
@@ -55,6 +62,8 @@ export interface Setup {
    * keep the table, and no program can read it.
    */
   readonly noteOutcome?: (outcomes: Table<string, string>, output: Json) => void
+  /** Says what has happened since the last of `inputs`, which the next one stores. */
+  readonly newMilestones?: (kernel: Inspectable, inputs: readonly Input[]) => Milestones
   readonly journal?: JournalWriter | undefined
   /** Gives the commits of a replay their recorded times. */
   readonly dateCommit?: CommitDating

@@ -13,6 +13,18 @@ export interface Input<To = ActorId> {
   readonly number: number
   readonly to: To
   readonly body: Body
+  /** The simulation never reads it. Absent in the recordings of 0.5.0 and earlier releases. */
+  readonly after?: Milestones
+}
+
+/** What had happened between an input and the one before it. An engine with other timings waits for these. */
+export interface Milestones {
+  /** The commands that had ended, by the numbers of their inputs. */
+  readonly commands?: readonly number[]
+  /** The goals that had passed. */
+  readonly goals?: readonly string[]
+  /** Whether a scenario had finished its setup and its past. */
+  readonly setup?: boolean
 }
 
 /** Everything needed to replay a simulation run exactly. */

@@ -125,7 +125,9 @@ export class World {
 
   /** Schedules an input at `at`, by default just after now. */
   input(to: ActorId, body: Body, at: Micros = (this.now + 1) as Micros): Input {
-    const input = Object.freeze({ at, number: this.#inputs.length + 1, to, body })
+    const [kernel] = this.kernels
+    const after = kernel?.setup.newMilestones?.(kernel, this.#inputs)
+    const input = Object.freeze({ at, number: this.#inputs.length + 1, to, body, ...(after && { after }) })
     this.addInputs([input])
     return input
   }

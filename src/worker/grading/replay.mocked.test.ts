@@ -40,7 +40,7 @@ vi.mock("../../world/cluster/recording/branch-inputs.ts", () => ({
   inputsOf: ({ inputs }: Recorded) => inputs,
   commitsOf: () => [],
 }))
-vi.mock("../../world/cluster/recording/retime.ts", () => ({
+vi.mock("../../world/cluster/recording/retiming/retime.ts", () => ({
   retime: (saved: Recorded) => adjusted(saved, "retimed"),
   redate: (saved: Recorded) => adjusted(saved, "redated"),
 }))

@@ -10,11 +10,11 @@ import { World } from "../../core/sim/world.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { compareDecided, compareOutcomes, type OutcomeDifference } from "../../world/cluster/outcomes.ts"
 import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
-import { redate, retime } from "../../world/cluster/recording/retime.ts"
+import { redate, retime } from "../../world/cluster/recording/retiming/retime.ts"
 import { savedAt } from "../../world/cluster/recording/saved-at.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import type { CommitTime } from "../../core/sim/commit-times.ts"
-import type { Delay } from "../../world/cluster/recording/delays.ts"
+import type { Delay } from "../../world/cluster/recording/retiming/delays.ts"
 import { scenarioRunnerOf } from "../../world/cluster/hosts.ts"
 
 /** How long a scenario may go on after the recording has ended. */

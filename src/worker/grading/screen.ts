@@ -10,7 +10,7 @@ import { allowedFeatures, isAllowedInput } from "../../world/scenarios/exam.ts"
 import type { HostEntry } from "../../core/sim/kernel-api.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { openingTime } from "./replay.ts"
-import type { Delay } from "../../world/cluster/recording/delays.ts"
+import type { Delay } from "../../world/cluster/recording/retiming/delays.ts"
 import { hasPast } from "../../world/scenarios/script/written.ts"
 
 interface Violation {

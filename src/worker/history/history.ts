@@ -5,6 +5,7 @@ import type { Period } from "../../core/sim/period.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import type { Trace } from "../../core/sim/causes.ts"
 import type { ActorId, Body, EventId } from "../../core/sim/types.ts"
+import { newMilestones } from "../../world/cluster/recording/milestones.ts"
 import { Branches, isCheckpointOf, type Branch } from "./branches.ts"
 import { ShardedWorld, type Meter, type Checkpoint, type ShardLayout } from "../shards/sharded-world.ts"
 import type { CausalChain } from "../observers/causal-chain.ts"
@@ -157,7 +158,7 @@ export class History {
    */
   input(to: ActorId, body: Body): Input {
     if (this.isInPast) this.fork()
-    const input = this.#world.input(to, body)
+    const input = this.#world.input(to, body, newMilestones(this.local.kernel, this.receivedInputs))
     this.#branches.extend(this.#branch, this.#world.inputs, this.now)
     return input
   }

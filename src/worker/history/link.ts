@@ -75,8 +75,8 @@ function pack(stored: Saved<string>): object {
   const inputs = inputsOf(stored, stored.branch).filter(({ at }) => at <= now)
   const { commits } = commitsField(commitsOf(stored, stored.branch).filter(({ at }) => at <= now))
   let before = 0
-  const rows = inputs.map(({ at, to, body }) => {
-    const row = [at - before, to, body]
+  const rows = inputs.map(({ at, to, body, after }) => {
+    const row = [at - before, to, body, ...(after ? [after] : [])]
     before = at
     return row
   })
@@ -140,9 +140,9 @@ function unpack(value: Json, version: number): Result<LinkContents> {
   if (!Array.isArray(rows)) return refusal("the link contains no list of actions")
   let at = 0
   const inputs = rows.map((row: Json, index): Json => {
-    const [step = null, to = null, body = null] = Array.isArray(row) ? (row as readonly Json[]) : []
+    const [step = null, to = null, body = null, after] = Array.isArray(row) ? (row as readonly Json[]) : []
     at += typeof step === "number" ? step : Number.NaN
-    return { at, number: index + 1, to, body }
+    return { at, number: index + 1, to, body, ...(after !== undefined && { after }) }
   })
   const saved = readSaved({
     recording: { version, engine, seed, epochMicros, topology, inputs, commits },

@@ -6,7 +6,7 @@ import type { Topology } from "../../world/cluster/topology.ts"
 import { evaluateExpression, type ExpressionResult } from "../../world/scenarios/evaluate-expression.ts"
 import { answersThatCount, isDiagnosed } from "../../world/scenarios/diagnosed.ts"
 import { studentSeed } from "../../world/scenarios/exam.ts"
-import { isSimulatingPast, type RunnerState } from "../../world/scenarios/run-state.ts"
+import { runnerStateIn, isSimulatingPast, type RunnerState } from "../../world/scenarios/run-state.ts"
 import { readScenario } from "../../world/scenarios/script/scenario.ts"
 import { studentScript } from "../../world/scenarios/student-copy.ts"
 import { viewScenarioRun, type RevealLevel, type ScenarioRunView } from "../../world/scenarios/view.ts"
@@ -16,9 +16,6 @@ import type { ActorId, Body } from "../../core/sim/types.ts"
 import { linesOfScenarioRun, type TimedMessage } from "../../teaching/why/lines/scenarios.ts"
 import { inputDigest } from "./input-digest.ts"
 import type { Evaluated, ScenarioInput, ScenarioRequest, Reached } from "../protocol/scenario.ts"
-
-export const runnerStateIn = (kernel: Kernel): RunnerState | undefined =>
-  kernel.inspect("director")[0] as RunnerState | undefined
 
 export function isInScenarioPast(kernel: Kernel): boolean {
   const runState = runnerStateIn(kernel)?.runState

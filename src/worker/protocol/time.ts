@@ -3,11 +3,11 @@ import type { Micros } from "../../core/base/time.ts"
 import type { OutcomeDifference } from "../../world/cluster/outcomes.ts"
 import type { Saved as Session } from "../../core/sim/recording.ts"
 import type { Explanation } from "../../teaching/why/contract.ts"
-import type { Delays } from "../../world/cluster/recording/delays.ts"
+import type { Delays } from "../../world/cluster/recording/retiming/delays.ts"
 import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export { epochMicros, headStart } from "../../world/cluster/epoch.ts"
-export { delayedTime, type Delays } from "../../world/cluster/recording/delays.ts"
+export { delayedTime, type Delays } from "../../world/cluster/recording/retiming/delays.ts"
 export { firstProfile, latestProfile } from "../../world/cluster/profile-ids.ts"
 export type { SavedBranch } from "../../core/sim/recording.ts"
 

@@ -37,7 +37,7 @@ test("a lesson with a passed experiment names the engine on which it began, howe
   expect(await savedAgain(upgraded)).toMatchObject({ engine: engineId, earlierEngines: ["earlier"] })
 })
 
-test("other recordings stay readable by 0.4.0", async () => {
+test("other recordings name no earlier engine", async () => {
   expect(await savedAgain(answered("size"))).not.toHaveProperty("earlierEngines")
   expect(await savedAgain({ ...answered("prediction"), engine: "earlier" })).not.toHaveProperty("earlierEngines")
 })

@@ -1,5 +1,5 @@
-import type { Delays } from "../../world/cluster/recording/delays.ts"
-import { findTimes } from "../../world/cluster/recording/retime.ts"
+import type { Delays } from "../../world/cluster/recording/retiming/delays.ts"
+import { findTimes } from "../../world/cluster/recording/retiming/retime.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import type { LinkContents } from "../history/link.ts"
 import type { WorkerEnvironment } from "./environment.ts"

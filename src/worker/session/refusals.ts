@@ -11,9 +11,8 @@ import type { WorkerResponse, WorkerRequest } from "../protocol/protocol.ts"
 import type { Moment } from "../protocol/lecture.ts"
 import type { Refused } from "../protocol/refusal.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
-import { isSimulatingPast } from "../../world/scenarios/run-state.ts"
+import { runnerStateIn, isSimulatingPast } from "../../world/scenarios/run-state.ts"
 import { hasPast } from "../../world/scenarios/script/written.ts"
-import { runnerStateIn } from "../history/scenario-runs.ts"
 
 /** Why a request is refused, and what the user can do about it. */
 export type Refusal = Pick<Refused, "why" | "next">

@@ -2,11 +2,12 @@
 import { micros, never, nextOnGrid } from "../../core/base/time.ts"
 import { headStart } from "../../world/cluster/epoch.ts"
 import { periodWithPast } from "../../world/scenarios/incident/contract.ts"
-import { inputForScenario, isInScenarioPast, runnerStateIn } from "../history/scenario-runs.ts"
+import { inputForScenario, isInScenarioPast } from "../history/scenario-runs.ts"
 import { hasCommitTimes, isOnTheWay, type Origin, type WorldSnapshot } from "../history/world-snapshot.ts"
 import type { ScenarioStart } from "../protocol/scenario.ts"
 import type { SavedBranch } from "../protocol/time.ts"
 import type { ObservedHistory } from "./observed-history.ts"
+import { runnerStateIn } from "../../world/scenarios/run-state.ts"
 
 type Cluster = Omit<Origin, "inputs">
 

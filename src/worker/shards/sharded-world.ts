@@ -3,7 +3,7 @@ import { never, type Micros } from "../../core/base/time.ts"
 import { historyHash } from "../../core/sim/hash-chains.ts"
 import { stepsMax, withEvidence, type Step, type Trace } from "../../core/sim/causes.ts"
 import type { Period } from "../../core/sim/period.ts"
-import type { Input } from "../../core/sim/recording.ts"
+import type { Input, Milestones } from "../../core/sim/recording.ts"
 import { hostOf, type ActorId, type Body, type Event, type EventId, type HostId } from "../../core/sim/types.ts"
 import { windowEnds } from "../../core/sim/windows.ts"
 import { earliestPerLane, type CausalChain } from "../observers/causal-chain.ts"
@@ -116,9 +116,9 @@ export class ShardedWorld {
    * Submits an external input right after the current time, and discards those still to be replayed. The next run
    * handles it.
    */
-  input(to: ActorId, body: Body): Input {
+  input(to: ActorId, body: Body, after: Milestones = {}): Input {
     const at = Math.max(this.now, this.#inputs[this.#submittedCount - 1]?.at ?? 0) + 1
-    const input: Input = Object.freeze({ at: at as Micros, number: this.#submittedCount + 1, to, body })
+    const input: Input = Object.freeze({ at: at as Micros, number: this.#submittedCount + 1, to, body, after })
     this.discardFutureInputs()
     this.#inputs = Object.freeze([...this.#inputs, input])
     this.#submit(1)

@@ -11,6 +11,7 @@ import { withOperatingSystem, withResolver } from "./operating-system.ts"
 import { noteOutcome } from "./outcomes.ts"
 import { profileOf } from "./profiles.ts"
 import { programs } from "./programs.ts"
+import { newMilestones } from "./recording/milestones.ts"
 import { changeOf } from "./topology-inputs.ts"
 import { readTopology, type Topology } from "./topology.ts"
 import type { HostSpec } from "../../core/sim/types.ts"
@@ -62,6 +63,7 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
     fabric: fabric(),
     firstRelease: profileOf(topology).firstRelease ?? false,
     noteOutcome,
+    newMilestones,
     journal: options.shards === 1 && topology.nodes <= journalLimits.nodes ? journalWriter : undefined,
     dateCommit: ({ key }, at) => recordedSeconds(options.commits ?? [], key, at),
     change,

@@ -1,7 +1,7 @@
 import { conditionOf, numberAt, textAt } from "../../core/base/json-path.ts"
 import type { Json } from "../../core/base/json.ts"
 import type { Table } from "../../core/base/table.ts"
-import type { RunnerState } from "../scenarios/run-state.ts"
+import { runnerStateIn } from "../scenarios/run-state.ts"
 import type { TerminalOutput } from "../../machine/shell/terminal.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input, Outcomes } from "../../core/sim/recording.ts"
@@ -44,7 +44,7 @@ export function errorOf({ outcomes }: Kernel, run: string): string | undefined {
 }
 
 /** How the command of an input ended. Undefined while it runs, and for any other input. */
-export const outcomeOf = ({ outcomes }: Kernel, { body }: Input): string | undefined =>
+export const outcomeOf = ({ outcomes }: Pick<Kernel, "outcomes">, { body }: Input): string | undefined =>
   body.type === "terminal/line" ? outcomes.get(`end/${body.run}`) : undefined
 
 /** The Deployments, StatefulSets and DaemonSets outside kube-system. */
@@ -68,7 +68,7 @@ function commandsIn(
 /** The resulting state: goals, and the readiness of the user's workloads and of Nodes. */
 function stateOf(kernel: Kernel): ReadonlyMap<string, string> {
   const state = new Map<string, string>()
-  const runner = kernel.inspect("director")[0] as RunnerState | undefined
+  const runner = runnerStateIn(kernel)
   for (const [name, goal] of runner?.runState?.goals.entries() ?? [])
     state.set(goalSubject(name), goal.state === "passed" || goal.state === "failed" ? goal.state : "undecided")
   const costMax = runner?.runState?.script.outageCost ?? 0

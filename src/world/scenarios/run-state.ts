@@ -4,6 +4,7 @@ import type { Problem } from "../../core/base/shape/shape.ts"
 import type { Table } from "../../core/base/table.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { percentile } from "../traffic/buckets.ts"
+import type { Inspectable } from "../../core/sim/kernel-api.ts"
 import type { HostId } from "../../core/sim/types.ts"
 import type { AgentResult, AgentTask } from "./agent-protocol.ts"
 import type { EvalContext, TrafficStats } from "./conditions/eval-context.ts"
@@ -34,6 +35,10 @@ export interface RunnerState {
   /** The number of runs started so far. */
   runCount: number
 }
+
+/** Undefined in a kernel that does not run the laptop. */
+export const runnerStateIn = (kernel: Inspectable): RunnerState | undefined =>
+  kernel.inspect("director")[0] as RunnerState | undefined
 
 export const initialRunnerState = (): RunnerState => ({ runState: undefined, runCount: 0 })
 

@@ -4,10 +4,10 @@ import { apiSnapshot, clusterSnapshot } from "../../../teaching/why/not/snapshot
 import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import type { Finding } from "../../../world/scenarios/findings/contract.ts"
 import { findingOf, isAdviceGeneral } from "../../../world/scenarios/findings/goal-finding.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { viewHosts } from "../../observers/host-view.ts"
 import type { Knowledge } from "../../protocol/knowledge.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 export function findingIn(kernel: Kernel, goal: string): Finding | undefined {
   const runState = runnerStateIn(kernel)?.runState

@@ -3,12 +3,12 @@ import { micros, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { ClusterCopy } from "../../../world/cluster/cluster-copy.ts"
 import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { GoalDiagnosis } from "../../protocol/scenario.ts"
 import { diagnoseGoal } from "./diagnose-goal.ts"
 import type { FigureHistory } from "../../../world/history/figure-history.ts"
 import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy, keepTestCopies } from "./test-copies.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** What becomes of a goal if the learner does nothing more. */
 export type Forecast =

@@ -4,9 +4,9 @@ import type { Budget } from "../../../core/sim/copy.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import type { WrittenGoal } from "../../../world/scenarios/script/written.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { latestTest } from "./forecast.ts"
 import { TrialCluster } from "./trial-cluster.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** A test that fails this long after the last change will not pass when it is repeated. */
 const retestingTime = seconds(10)

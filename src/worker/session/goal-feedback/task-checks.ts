@@ -2,7 +2,7 @@
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
 import type { ScenarioRunView } from "../../../world/scenarios/view.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 export const taskOf = ({ taskList }: ScenarioRunView, goal: string): TaskView | undefined =>
   taskList?.tasks.find(({ review }) => review?.checks.some((check) => check.goal === goal))

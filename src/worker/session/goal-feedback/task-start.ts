@@ -2,7 +2,7 @@ import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
 import type { GoalQuestion, ScenarioRunView } from "../../protocol/scenario.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** A lesson's goal can be open long before its task is shown. */
 export function taskStart(run: ScenarioRunView, { goal, after = [] }: GoalQuestion): Micros {

@@ -5,8 +5,8 @@ import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { Sliced } from "../../../teaching/why/solution/smallest.ts"
 import { initialGoalState, isDecided } from "../../../world/scenarios/goals.ts"
 import type { WrittenTask } from "../../../world/scenarios/script/written.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { TrialCluster } from "./trial-cluster.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** Longer than the settling time of a submission, and than its wait for files and probes. */
 const gradingTimeout = minutes(1)

@@ -1,7 +1,7 @@
 // Keeps the copies in which goals were last tested, outside the simulation, so that feedback can show their histories.
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { TestRecord } from "../../../world/scenarios/tests/test-state.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 const goalsMax = 8
 

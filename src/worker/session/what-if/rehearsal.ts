@@ -4,11 +4,11 @@ import { micros, millis, minutes, seconds, type Micros } from "../../../core/bas
 import type { Input } from "../../../core/sim/recording.ts"
 import { viewScenarioRun } from "../../../world/scenarios/view.ts"
 import type { History } from "../../history/history.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { ReplayWarning } from "../../protocol/what-if.ts"
 import { runThrough, scratchCopy, type ScratchCopy } from "../scratch-copy.ts"
 import { connectionLost } from "../terminal-output.ts"
 import { podWordsIn, replacePodWords, ReplicaPairs, replicasIn, type Replica } from "./replicas.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** A command that still runs after this time is taken to be valid. */
 const commandWait = seconds(3)

@@ -105,7 +105,9 @@ async function planReplay(
   let at = changed.at
   for (const input of branch.inputs.slice(changed.number)) {
     at = micros(Math.max(at + 1, input.at + delay))
-    planned.push({ ...input, at, body: carried.bodies.get(input) ?? input.body })
+    // It comes at its time, whatever the commands and goals of this branch do.
+    const after = input.after?.setup ? { setup: true } : {}
+    planned.push({ ...input, at, after, body: carried.bodies.get(input) ?? input.body })
   }
   const { inputs, warnings } = await rehearsal.withOwnPods(planned)
   if (state.textSize + sizeOf(inputs) > textsMax)

@@ -3,8 +3,8 @@ import type { Kernel } from "../../../core/sim/kernel.ts"
 import { figureHistory, type FigureHistory } from "../../../world/history/figure-history.ts"
 import { toSeconds } from "../../../world/history/intervals.ts"
 import { readHistory } from "../../../world/history/read-history.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../../../world/scenarios/view.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /**
  * What happened in the copy in which a goal was tested. Undefined if nothing changed or failed. The test's own steps and

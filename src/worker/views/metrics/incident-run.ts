@@ -1,7 +1,7 @@
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { alertNamesOf, pagingAlertsOf } from "../../../world/scenarios/incident/paging.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import type { IncidentRun } from "./source.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 export function incidentRunIn(kernel: Kernel): IncidentRun | undefined {
   const runState = runnerStateIn(kernel)?.runState

@@ -13,9 +13,9 @@ import {
   viewTab,
 } from "./metrics-view.on-demand.ts"
 import type { Graphed, IncidentRun, ObservedCluster } from "./source.ts"
-import { runnerStateIn } from "../../history/scenario-runs.ts"
 import { incidentRunIn } from "./incident-run.ts"
 import { recoveryTime } from "../../../world/scenarios/incident/contract.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** While time runs, the metrics are computed again only after both of these. */
 const refreshInterval = seconds(2)

@@ -7,7 +7,7 @@ import { earlierEnginesMax } from "./limits.ts"
 /** Every engine that has saved a recording, oldest first. */
 export const enginesOf = ({ earlierEngines = [], engine }: Saved): readonly string[] => [...earlierEngines, engine]
 
-/** 0.4.0 refuses a recording with this field, so only those that need it get it. */
+/** Only the recordings that need this field get it. */
 export function earlierEnginesField(
   savedBy: readonly string[],
   branches: readonly SavedBranch[],

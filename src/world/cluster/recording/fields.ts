@@ -1,4 +1,5 @@
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import type { Shape } from "../../../core/base/shape/shape.ts"
 
 /** A validation error in a recording. The message begins with the field's path. */
 export class RecordingError extends Error {}
@@ -45,6 +46,15 @@ export class FieldReader {
     const word = allowed.find((each) => each === value)
     if (word === undefined) throw new RecordingError(`${this.pathOf(field)}: must be one of ${allowed.join(", ")}`)
     return word
+  }
+
+  /** Undefined if the field is absent. */
+  optional<T>(field: string, shape: Shape<T>): T | undefined {
+    const value = this.get(field)
+    if (value === undefined) return undefined
+    const [problem] = shape.problems(value, this.pathOf(field))
+    if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
+    return shape.parse(value)
   }
 
   list(field: string, max: number): readonly Json[] {

@@ -30,6 +30,7 @@ import { trafficOf } from "../../traffic/find-client.ts"
 import { actorAt } from "./addresses.ts"
 import { FieldReader, RecordingError } from "./fields.ts"
 import { lineMax, durationMax, textsMax } from "./limits.ts"
+import { milestonesShape } from "./milestones.ts"
 import { scenarioInputFields, readScenarioInput } from "./scenario-inputs.ts"
 
 /**
@@ -109,7 +110,8 @@ export function readInput(fields: FieldReader, tracker: InputTracker, before: In
   // The history hash depends on the order of a body's fields, so keep the order in which they were recorded.
   const recorded = fields.get("body") ?? null
   const body = equalJson(recorded, checked as unknown as Json) ? (recorded as unknown as Body) : checked
-  return { at, number, to, body }
+  const after = fields.optional("after", milestonesShape)
+  return { at, number, to, body, ...(after && { after }) }
 }
 
 function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body {

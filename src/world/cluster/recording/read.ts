@@ -88,11 +88,8 @@ function read(value: unknown): Saved {
 const enginesShape = listShape(textShape({ max: 100 }), { max: earlierEnginesMax })
 
 function readEarlierEngines(fields: FieldReader): Pick<Saved, "earlierEngines"> {
-  const value = fields.get("earlierEngines")
-  if (value === undefined) return {}
-  const [problem] = enginesShape.problems(value, fields.pathOf("earlierEngines"))
-  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
-  return { earlierEngines: enginesShape.parse(value) }
+  const earlierEngines = fields.optional("earlierEngines", enginesShape)
+  return earlierEngines ? { earlierEngines } : {}
 }
 
 function readLecture(fields: FieldReader, branches: readonly SavedBranch[]): Pick<Saved, "moments"> {
@@ -169,14 +166,12 @@ function readPosition(fields: FieldReader, end: Micros): Pick<Saved, "now" | "ha
   return { now, hash, ...readOutcomes(fields) }
 }
 
+const textsShape = dictionary(textShape({ max: 100 }), { name: /^.{1,400}$/, max: inputsMax })
+const outcomesShape = record({ actions: textsShape, state: textsShape })
+
 function readOutcomes(fields: FieldReader): Pick<Saved, "outcomes"> {
-  const value = fields.get("outcomes")
-  if (value === undefined) return {}
-  const texts = dictionary(textShape({ max: 100 }), { name: /^.{1,400}$/, max: inputsMax })
-  const shape = record({ actions: texts, state: texts })
-  const [problem] = shape.problems(value, fields.pathOf("outcomes"))
-  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
-  return { outcomes: shape.parse(value) }
+  const outcomes = fields.optional("outcomes", outcomesShape)
+  return outcomes ? { outcomes } : {}
 }
 
 const count = integerShape(0, Number.MAX_SAFE_INTEGER)
@@ -191,11 +186,8 @@ const sittingShape = record({
 })
 
 function readSitting(fields: FieldReader): Pick<Saved, "sitting"> {
-  const value = fields.get("sitting")
-  if (value === undefined) return {}
-  const [problem] = sittingShape.problems(value, fields.pathOf("sitting"))
-  if (problem) throw new RecordingError(`${problem.path}: ${problem.message}`)
-  return { sitting: sittingShape.parse(value) }
+  const sitting = fields.optional("sitting", sittingShape)
+  return sitting ? { sitting } : {}
 }
 
 function readBranch(fields: FieldReader, before: readonly SavedBranch[], tracker: InputTracker): SavedBranch {
@@ -247,7 +239,7 @@ function readInputs(fields: FieldReader, first: readonly Input[], tracker: Input
   for (const [i, value] of list.entries()) {
     const before = inputs.at(-1) ?? first.at(-1)
     const input = readInput(
-      new FieldReader(`${fields.pathOf("inputs")}[${i}]`, value, ["at", "number", "to", "body"]),
+      new FieldReader(`${fields.pathOf("inputs")}[${i}]`, value, ["at", "number", "to", "body", "after"]),
       tracker,
       before,
     )

@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest"
-import { MemoryStore } from "../../../../core/git/objects.ts"
-import type { Commit } from "../../../../core/git/types.ts"
+import { MemoryStore } from "../../../../../core/git/objects.ts"
+import type { Commit } from "../../../../../core/git/types.ts"
 import { CommitIndex, type MadeCommit } from "./made-commit.ts"
 
 const estimate = { seconds: 1, expectedSeconds: 1, waitedSeconds: 0, lastInput: 0, source: "clock" } as const

@@ -1,8 +1,8 @@
 // Orrery 0.3.0 did not record the times of commits. This finds the times at which they get the ids that inputs quote.
-import { groupBy } from "../../../../core/base/group.ts"
-import type { Sliced } from "../../../../core/base/slices.ts"
-import { draftKey } from "../../../../core/git/drafts.ts"
-import type { CommitTime } from "../../../../core/sim/commit-times.ts"
+import { groupBy } from "../../../../../core/base/group.ts"
+import type { Sliced } from "../../../../../core/base/slices.ts"
+import { draftKey } from "../../../../../core/git/drafts.ts"
+import type { CommitTime } from "../../../../../core/sim/commit-times.ts"
 import { ancestryOf, costOf, redraft, versionAt, type MadeCommit, type Version } from "./made-commit.ts"
 import { tryNearbyTimes } from "./nearby-times.ts"
 import type { Quote } from "./quotes.ts"

@@ -1,7 +1,7 @@
 // Finds the words in recorded inputs that may be the id of a commit.
-import type { Input, Saved } from "../../../../core/sim/recording.ts"
-import type { Body } from "../../../../core/sim/types.ts"
-import { inputsOf } from "../branch-inputs.ts"
+import type { Input, Saved } from "../../../../../core/sim/recording.ts"
+import type { Body } from "../../../../../core/sim/types.ts"
+import { inputsOf } from "../../branch-inputs.ts"
 
 export interface Quote {
   /** From 4 to 40 hexadecimal digits, in lower case. */

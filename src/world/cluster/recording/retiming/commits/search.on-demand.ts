@@ -1,4 +1,4 @@
-import type { Sliced } from "../../../../core/base/slices.ts"
+import type { Sliced } from "../../../../../core/base/slices.ts"
 import { CommitIndex, type MadeCommit } from "./made-commit.ts"
 import { TimeSearch, type SearchResult, type ScopedQuote } from "./search.ts"
 

@@ -1,12 +1,12 @@
-import type { Sliced } from "../../../core/base/slices.ts"
-import type { Micros } from "../../../core/base/time.ts"
-import type { Setup } from "../../../core/sim/kernel-api.ts"
-import type { Kernel } from "../../../core/sim/kernel.ts"
-import type { Input } from "../../../core/sim/recording.ts"
-import { hostOf, type HostLost } from "../../../core/sim/types.ts"
-import { World } from "../../../core/sim/world.ts"
-import { isTerminalInput, type TerminalOutput } from "../../../machine/shell/terminal.ts"
-import { isSimulatingPast, type RunnerState, type RunState } from "../../scenarios/run-state.ts"
+import type { Sliced } from "../../../../core/base/slices.ts"
+import { micros, type Micros } from "../../../../core/base/time.ts"
+import type { Setup } from "../../../../core/sim/kernel-api.ts"
+import type { Kernel } from "../../../../core/sim/kernel.ts"
+import type { Input } from "../../../../core/sim/recording.ts"
+import { hostOf, type HostLost } from "../../../../core/sim/types.ts"
+import { World } from "../../../../core/sim/world.ts"
+import { isTerminalInput, type TerminalOutput } from "../../../../machine/shell/terminal.ts"
+import { runnerStateIn, type RunState } from "../../../scenarios/run-state.ts"
 
 /** A recorded command line that has not ended. */
 export interface RunningCommand {
@@ -46,14 +46,12 @@ export class CommandReplay {
   }
 
   get runState(): RunState | undefined {
-    return (this.kernel.inspect("director")[0] as RunnerState | undefined)?.runState
+    return runnerStateIn(this.kernel)?.runState
   }
 
-  /** Whether a scenario is still in its setup or its past. */
-  get isPreparing(): boolean {
-    const { runState } = this
-    if (!runState || runState.endedAt !== undefined) return false
-    return runState.startedAt === undefined || isSimulatingPast(runState)
+  /** The time for which the latest input is scheduled. */
+  get lastSentAt(): Micros {
+    return this.#world.inputs.at(-1)?.at ?? micros(0)
   }
 
   fork(): CommandReplay {

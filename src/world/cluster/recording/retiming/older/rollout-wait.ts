@@ -1,12 +1,13 @@
 // `kubectl apply` ends before its Pods are ready, so a user also waits for things that no command shows. If Pods now
 // start more slowly, a later command can reach a Pod that is not ready, or one that should have been replaced.
-import { numberAt, textAt } from "../../../core/base/json-path.ts"
-import type { Json } from "../../../core/base/json.ts"
-import type { Sliced } from "../../../core/base/slices.ts"
-import { micros, plus, seconds, type Micros } from "../../../core/base/time.ts"
-import type { Input } from "../../../core/sim/recording.ts"
-import { outcomeOf, userWorkloads } from "../outcomes.ts"
-import type { CommandReplay } from "./command-replay.ts"
+import { numberAt, textAt } from "../../../../../core/base/json-path.ts"
+import type { Json } from "../../../../../core/base/json.ts"
+import type { Sliced } from "../../../../../core/base/slices.ts"
+import { micros, plus, seconds, type Micros } from "../../../../../core/base/time.ts"
+import type { Input } from "../../../../../core/sim/recording.ts"
+import { outcomeOf, userWorkloads } from "../../../outcomes.ts"
+import type { CommandReplay } from "../command-replay.ts"
+import type { WaitBudget } from "../wait.ts"
 
 const waits: readonly Micros[] = [0, 1, 2, 4, 8, 16].map((count) => seconds(count))
 /** A command that takes longer, or that needs further input, is not tried again. */
@@ -21,34 +22,27 @@ function isRollingOut(workload: Json): boolean {
   return new Set(counts).size > 1
 }
 
-interface RolloutWait {
-  readonly wait: Micros
-  /** The time that its trials took. */
-  readonly simulated: number
-}
-
 /**
  * How much later than `at` a command must be entered to end as it was recorded. That is 0 unless a rollout is in
- * progress and waiting helps. No trial starts once they have taken `budget`. The replay stops just before `at`.
+ * progress and waiting helps. The trials count against `budget`. The replay stops just before `at`.
  */
 export function* rolloutWait(
   replay: CommandReplay,
   input: Input,
   at: Micros,
   recorded: string,
-  budget: number,
-): Sliced<RolloutWait> {
+  budget: WaitBudget,
+): Sliced<Micros> {
   yield* replay.runTo(micros(at - 1))
-  let simulated = 0
   for (const wait of userWorkloads(replay.kernel).some(isRollingOut) ? waits : []) {
-    if (simulated >= budget) break
+    if (budget.left <= 0) break
     const trial = replay.fork()
     trial.send(input, plus(at, wait))
     yield* trial.runTo(micros(at + wait + trialMax), () => outcomeOf(trial.kernel, input) === undefined)
-    simulated += trial.now - replay.now
+    budget.left -= trial.now - replay.now
     const outcome = outcomeOf(trial.kernel, input)
-    if (outcome === recorded) return { wait, simulated }
+    if (outcome === recorded) return wait
     if (outcome === undefined) break
   }
-  return { wait: micros(0), simulated }
+  return micros(0)
 }

@@ -1,6 +1,6 @@
-import { deepFreeze } from "../../../core/base/freeze.ts"
-import { plus, type Micros } from "../../../core/base/time.ts"
-import type { Input, Saved } from "../../../core/sim/recording.ts"
+import { deepFreeze } from "../../../../core/base/freeze.ts"
+import { plus, type Micros } from "../../../../core/base/time.ts"
+import type { Input, Saved } from "../../../../core/sim/recording.ts"
 
 /** The rest of a recorded branch happens later by `by`. It begins at the time `from`, with the input `firstInput`. */
 export interface Delay {

@@ -1,14 +1,10 @@
-// A recording does not say when a command ended. This infers from its inputs and outcomes what the user had waited for.
-import type { Input, Saved, SavedBranch } from "../../../core/sim/recording.ts"
-import { isTerminalInput } from "../../../machine/shell/terminal.ts"
-import { inputsOf } from "./branch-inputs.ts"
-import type { RunningCommand } from "./command-replay.ts"
+import type { Input, Saved, SavedBranch } from "../../../../../core/sim/recording.ts"
+import { isTerminalInput } from "../../../../../machine/shell/terminal.ts"
+import { inputsOf } from "../../branch-inputs.ts"
+import type { RunningCommand } from "../command-replay.ts"
 
-/** Whether the user had waited for a command. "maybe" if it did end, but at an unknown time. */
-export type Waited = "yes" | "probably" | "maybe" | "no"
-
-/** What the user had waited for on one branch of a recording. */
-export class Waits {
+/** Infers from the inputs and outcomes of one branch which commands the user had waited for. */
+export class AwaitedCommands {
   readonly #branch: SavedBranch
   /** The input of the parent branch that directly followed the fork, as it does after an undo. */
   readonly #undone: Input | undefined
@@ -38,28 +34,20 @@ export class Waits {
     return this.#hadEnded.get(input) ? this.#outcomes?.actions[input.number] : undefined
   }
 
-  beforeSaving({ input }: RunningCommand): Waited {
-    return this.#hadEnded.get(input) ? "yes" : "no"
-  }
-
-  before(input: Input, command: RunningCommand): Waited {
+  /** Whether the command had probably ended when the user entered `input`. */
+  hadEndedBefore(input: Input, command: RunningCommand): boolean {
     const { number, body } = input
-    const typed = isTerminalInput(body) ? body : undefined
-    const isAnswer = typed?.type === "terminal/edited" || typed?.type === "terminal/downloaded"
-    if (isAnswer && typed.run === command.run) return command.isAsking ? "no" : "yes"
-
     const hadEnded = this.#hadEnded.get(command.input)
     const getsLaterInput = (this.#lastInputTo.get(command.run) ?? 0) >= number
-    if (getsLaterInput || (hadEnded === false && number <= this.#lastCovered)) return "no"
+    if (getsLaterInput || (hadEnded === false && number <= this.#lastCovered)) return false
 
     const isBeforeFork = !this.#branch.inputs.includes(command.input)
     // A rewind returns to the prompt while the command runs on, so ask whether the parent branch had got past it.
     const wasRewoundInto = isBeforeFork && !(this.#undone && followsInShell(this.#undone, command))
-    if (followsInShell(input, command) && !wasRewoundInto) return "probably"
+    if (followsInShell(input, command) && !wasRewoundInto) return true
     // Without outcomes, as in the state of a SCORM package, a guess cannot be checked. Students submit at the prompt.
     const isLastAction = this.#lastInputTo.get(command.run) === number - 1
-    if (hadEnded === undefined && body.type === "play/submit" && isLastAction) return "probably"
-    return hadEnded ? "maybe" : "no"
+    return hadEnded === undefined && body.type === "play/submit" && isLastAction
   }
 }
 

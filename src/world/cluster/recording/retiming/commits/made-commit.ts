@@ -1,8 +1,8 @@
 // A commit or tag of a replay, with enough of its repository to tell which id it would have had at other times.
-import type { CommitDraft } from "../../../../core/git/drafts.ts"
-import { hashObject, MemoryStore, readBlob, shortId } from "../../../../core/git/objects.ts"
-import { snapshotOf, writeTree } from "../../../../core/git/snapshots.ts"
-import type { Commit, ObjectId, ObjectReader, Snapshot, Tag } from "../../../../core/git/types.ts"
+import type { CommitDraft } from "../../../../../core/git/drafts.ts"
+import { hashObject, MemoryStore, readBlob, shortId } from "../../../../../core/git/objects.ts"
+import { snapshotOf, writeTree } from "../../../../../core/git/snapshots.ts"
+import type { Commit, ObjectId, ObjectReader, Snapshot, Tag } from "../../../../../core/git/types.ts"
 
 /** What is known about the time that a commit had in the recorded run. */
 export interface Estimate {
