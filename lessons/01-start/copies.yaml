@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: copies}
 spec:
   title: How many copies keep the shop open
-  cluster: {profile: 4, nodes: 4}
+  cluster: {profile: 6, nodes: 4}
   manifests: [copies-app.yaml]
   # An address instead of a name, because the node that fails may also hold a DNS server.
   traffic: [{name: visits, to: "10.96.0.90:80", rps: 4}]

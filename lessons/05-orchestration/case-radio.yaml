@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: radio}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   timeline:
   - name: setup
     at: 0s

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: parcels}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   manifests: [case-parcels-app.yaml]
   timeline:
   - {name: scale, title: The command, at: 10s, do: {kubectl: scale deployment parcels --replicas=4}}

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: ledger}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   timeline:
   - name: set-up
     at: 0s

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: toleration}
 spec:
   title: When the Pod of a silent node is replaced
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   manifests: [toleration-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]
   timeline:

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: museum}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   manifests:
   - name: museum.yaml
     text: |

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: weather}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   let:
     wind: file('app=station', '/tmp/wind').text.size() / 2
     rain: file('app=station', '/data/rain').text.size() / 2

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: ferry}
 spec:
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   timeline:
   - name: file
     at: 0s

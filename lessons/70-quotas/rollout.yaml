@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: rollout}
 spec:
   title: A rollout inside a full quota
-  cluster: {profile: 4}
+  cluster: {profile: 6}
   manifests: [rollout-app.yaml]
   let:
     ready: readyPods('app=web').size()
