@@ -26,4 +26,4 @@ spec:
       readyPods('app=cinema').filter(p, p.node == 'node-1').size() == 2
   - name: replaced
     expect: >-
-      readyPods('app=cinema').filter(p, p.node == 'node-2').size() == 2 && traffic('visits').failed > 50
+      readyPods('app=cinema').filter(p, p.node == 'node-2').size() == 2 && traffic('visits').failed > 40

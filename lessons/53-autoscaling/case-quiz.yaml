@@ -34,7 +34,7 @@ spec:
         minReplicas: 1
         maxReplicas: 5
         metrics: [{type: Resource, resource: {name: cpu, target: {type: Utilization, averageUtilization: 60}}}]
-  traffic: [{name: users, to: svc/quiz, rps: 2}]
+  traffic: [{name: users, to: svc/quiz, rps: 2, arrivals: even}]
   experiment:
     duration: 50s
   goals:

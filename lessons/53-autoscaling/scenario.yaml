@@ -12,7 +12,7 @@ spec:
       run: echo "$(kubectl get service web -o jsonpath='{.status.loadBalancer.ingress[0].ip}') shop.example" | sudo tee -a /etc/hosts
   - name: users
     when: "since('asked') > duration('0s')"
-    do: {traffic: {name: users, to: svc/web, rps: 3}}
+    do: {traffic: {name: users, to: svc/web, rps: 3, arrivals: even}}
   - name: quiet
     when: "since('over') > duration('0s')"
     do: {traffic: {name: users, rps: 0}}

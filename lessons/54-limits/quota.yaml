@@ -6,7 +6,7 @@ spec:
   cluster: {profile: 6}
   manifests: [quota-app.yaml]
   timeline:
-  - {name: call, at: 0s, do: {traffic: {name: users, to: svc/api, rps: 1}}}
+  - {name: call, at: 0s, do: {traffic: {name: users, to: svc/api, rps: 1, arrivals: even}}}
   experiment:
     duration: 1s
     settings:
