@@ -149,8 +149,9 @@ spec:
     when: deployment('first-version').replicas == 1
     reveal: Never
     do: {kubectl: 'patch deployment first-version -p "spec: {template: {spec: {nodeName: {{ crashingNode }} } } }"'}
-  - {name: visitors, when: "since('copy') > duration('10s')", reveal: Never, do: {traffic: {name: shop, to: svc/shop, rps: 2}}}
-  - {name: first-visitors, after: visitors, reveal: Never, do: {traffic: {name: first-version, to: svc/first-version, rps: 2}}}
+  # Even arrivals give both versions the same load.
+  - {name: visitors, when: "since('copy') > duration('10s')", reveal: Never, do: {traffic: {name: shop, to: svc/shop, rps: 2, arrivals: even}}}
+  - {name: first-visitors, after: visitors, reveal: Never, do: {traffic: {name: first-version, to: svc/first-version, rps: 2, arrivals: even}}}
   - name: crash
     title: A node crashes
     when: since('visitors') > duration('15s')
