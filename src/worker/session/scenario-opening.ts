@@ -39,7 +39,7 @@ export function branchToOpening(
   if (snapshot.checkpoint.inputCount !== 1) return undefined
   const start = inputForScenario(scenario, cluster.topology)
   if ("refused" in start) return undefined
-  const inputs = [Object.freeze({ at: micros(headStart + 1), number: 1, ...start })]
+  const inputs = [Object.freeze({ at: micros(headStart + 1), number: 1, ...start, after: {} })]
   if (!isOnTheWay(snapshot, { ...cluster, inputs }, never) || !hasCommitTimes(snapshot, [])) return undefined
   return { id: 1, name: "main", forkedAt: micros(0), shared: 0, inputs, end: snapshot.checkpoint.kernel.now }
 }
