@@ -246,7 +246,10 @@ const testStep = record({
   ),
   fault: optional(described("A fault to inject", fault)),
   traffic: optional(
-    described("Starts or changes a stream of requests. `traffic()` counts from the start of the test", trafficSpec),
+    described(
+      "Starts or changes a stream of requests. `traffic()` counts from the start of the test. Set `arrivals: even`, so that no short outage is missed by luck",
+      trafficSpec,
+    ),
   ),
   run: optional(described("A shell command that must succeed. What it prints is the variable output", source)),
   node: optional(described("Run the command as root on this node", text({ max: 300 }))),
