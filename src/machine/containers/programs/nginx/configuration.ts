@@ -74,7 +74,8 @@ interface Inherited {
   readonly gzip: string
   readonly headers: Pairs
   readonly proxyHeaders: Pairs
-  readonly proxyTimeoutMicros: number
+  readonly connectTimeoutMicros: number
+  readonly readTimeoutMicros: number
   readonly access: Pairs
   readonly errorPages: readonly (readonly string[])[]
   readonly accessLog: { readonly path: string; readonly format: string }
@@ -103,7 +104,8 @@ const defaults: Inherited = {
   gzip: "off",
   headers: [],
   proxyHeaders: [],
-  proxyTimeoutMicros: seconds(60),
+  connectTimeoutMicros: seconds(60),
+  readTimeoutMicros: seconds(60),
   access: [],
   errorPages: [],
   accessLog: { path: "/var/log/nginx/access.log", format: combined },
@@ -246,7 +248,8 @@ function inherit(outer: Inherited, block: readonly Directive[], http: readonly D
   const argsOf = (name: string): readonly (readonly string[])[] => all(block, name).map(({ args }) => args)
   const pairs = (name: string): Pairs => argsOf(name).map(([key = "", value = ""]) => [key.toLowerCase(), value])
   const access = block.filter(({ name }) => name === "allow" || name === "deny")
-  const timeout = single(block, "proxy_read_timeout") ?? single(block, "proxy_connect_timeout")
+  const duration = (name: string): number | undefined =>
+    parseDuration(single(block, name)?.args[0]?.replace(/\d$/, "$&s") ?? "")
   const log = all(block, "access_log")[0]
   return {
     root: single(block, "root")?.args[0] ?? outer.root,
@@ -255,7 +258,8 @@ function inherit(outer: Inherited, block: readonly Directive[], http: readonly D
     gzip: single(block, "gzip")?.args[0] ?? outer.gzip,
     headers: own(pairs("add_header"), outer.headers),
     proxyHeaders: own(pairs("proxy_set_header"), outer.proxyHeaders),
-    proxyTimeoutMicros: parseDuration(timeout?.args[0]?.replace(/\d$/, "$&s") ?? "") ?? outer.proxyTimeoutMicros,
+    connectTimeoutMicros: duration("proxy_connect_timeout") ?? outer.connectTimeoutMicros,
+    readTimeoutMicros: duration("proxy_read_timeout") ?? outer.readTimeoutMicros,
     access: own(
       access.map(({ name, args }) => [name, args[0] ?? ""] as const),
       outer.access,

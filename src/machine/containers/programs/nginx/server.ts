@@ -6,7 +6,7 @@ import { mountAt } from "../../files/mounts.ts"
 import { compareVersions } from "../../images/releases.ts"
 import { stamps } from "../../logs.ts"
 import { cannotLeaveRoot, hasCapability, mayBind } from "../../security.ts"
-import { delayOf, errnoOf, type CallResult } from "../calls.ts"
+import { delayOf, type Call, type CallResult } from "../calls.ts"
 import { makeDirectories, withErrno } from "../servers/data-directory.ts"
 import { headersOf, http, portOf, type Handler, type IncomingHttp, type Server } from "../servers/handler.ts"
 import { createNeededFiles } from "../servers/needed-files.ts"
@@ -14,6 +14,14 @@ import { runEntrypoint } from "./entrypoint.ts"
 import { loadConfiguration, type Configuration, type Peer, type Scope } from "./configuration.ts"
 import { errorPage, route, serverFor, withErrorPage, withVariables, type Routed, type Visit } from "./routing.ts"
 import { commandLineOf } from "./tool.ts"
+import {
+  defaultConditions,
+  describeFailure,
+  failedCall,
+  mayTryAgain,
+  statusOfFailure,
+  type FailedTry,
+} from "./next-upstream.ts"
 import { openLogs, writeLog } from "./logs.ts"
 
 /** Without `resolve`, nginx resolves upstream hosts once, when it loads its configuration. */
@@ -24,21 +32,25 @@ interface Loaded {
 
 interface Memory {
   readonly loaded: Loaded | undefined
-  /** For round-robin among an upstream's servers. */
-  readonly proxied: number
+  /** How many turns the round robin of each upstream has had. */
+  readonly turns: Readonly<Record<string, number>>
 }
 
 type Proxied = Extract<Routed, { proxy: unknown }>
 
+/** One try to pass a request to a server. */
+interface Try {
+  readonly request: IncomingHttp
+  readonly routed: Proxied
+  /** The server being tried, followed by the fallbacks. */
+  readonly peers: readonly Peer[]
+  /** Set if the server is known to accept connections. */
+  readonly isReachable?: true
+}
+
 type Pending =
   | { readonly type: "lookup"; readonly loading: Loaded; readonly peer: Peer }
-  | {
-      readonly type: "proxy"
-      readonly request: IncomingHttp
-      readonly routed: Proxied
-      /** The server being tried, followed by the fallbacks. */
-      readonly peers: readonly Peer[]
-    }
+  | (Try & { readonly type: "connect" | "proxy" })
 
 type Nginx = Server<Memory, Pending>
 
@@ -49,7 +61,7 @@ const logged = (level: string, ...lines: readonly string[]): string =>
 
 export const nginx: Handler<Memory, Pending> = {
   start(server) {
-    server.memory = { loaded: undefined, proxied: 0 }
+    server.memory = { loaded: undefined, turns: {} }
     if (server.config.viaEntrypoint) runEntrypoint(server)
     server.log(commandLineOf(server.config.argv.slice(1)).notice)
     load(server)
@@ -81,13 +93,15 @@ export const nginx: Handler<Memory, Pending> = {
     }
     const routed = route(virtual, visit, workerFiles(server))
     if ("response" in routed) return finish(server, request, visit, routed)
-    const { peers } = routed.proxy
-    const first = server.memory.proxied % peers.length
-    server.tally({ ...server.memory, proxied: server.memory.proxied + 1 })
-    forward(server, request, routed, [...peers.slice(first), ...peers.slice(0, first)])
+    const { peers, authority } = routed.proxy
+    const { turns } = server.memory
+    const turn = Object.hasOwn(turns, authority) ? (turns[authority] ?? 0) : 0
+    server.tally({ ...server.memory, turns: { ...turns, [authority]: turn + 1 } })
+    const first = turn % peers.length
+    beginTry(server, { request, routed, peers: [...peers.slice(first), ...peers.slice(0, first)] })
   },
   called(server, pending, result) {
-    if (pending.type === "proxy") return proxied(server, pending, result)
+    if (pending.type !== "lookup") return (pending.type === "connect" ? connected : proxied)(server, pending, result)
     const { loading, peer } = pending
     if (result.type === "failed") return emergency(server, `host not found in upstream "${peer.text}" in ${peer.place}`)
     resolve(server, { ...loading, addresses: { ...loading.addresses, [peer.host]: result.address } })
@@ -195,7 +209,37 @@ const visitOf = (server: Nginx, request: IncomingHttp): Visit => ({
   },
 })
 
-function forward(server: Nginx, request: IncomingHttp, routed: Proxied, peers: readonly Peer[]): void {
+function targetOf(server: Nginx, { peers }: Try): Pick<Call, "type" | "host" | "port"> {
+  const { port = 0, host: name = "", resolves = false } = peers[0] ?? {}
+  // nginx's own resolver applies no search domains.
+  const isLookedUp = resolves && !parseAddress(name)
+  const host = isLookedUp ? name.replace(/\.?$/, ".") : (server.memory.loaded?.addresses[name] ?? name)
+  return { type: "call", host, port }
+}
+
+/** A call has a single timeout. If nginx's two differ, a connection of its own first tests the one for connecting. */
+function beginTry(server: Nginx, attempt: Try): void {
+  const { connectTimeoutMicros, readTimeoutMicros } = attempt.routed.scope
+  if (connectTimeoutMicros === readTimeoutMicros) return forward(server, attempt)
+  server.call(
+    {
+      ...targetOf(server, attempt),
+      limitMicros: delayOf(connectTimeoutMicros),
+      request: { type: "container/connect" },
+    },
+    { ...attempt, type: "connect" },
+  )
+}
+
+function connected(server: Nginx, attempt: Try, result: CallResult): void {
+  if (result.type === "done") forward(server, { ...attempt, isReachable: true })
+  // Behind a Service, the two connections can reach different Pods, and a refusal must not have two chances.
+  else if (result.why === "refused") forward(server, attempt)
+  else proxied(server, attempt, { ...result, synLost: true })
+}
+
+function forward(server: Nginx, attempt: Try): void {
+  const { request, routed } = attempt
   const { scope, proxy, target } = routed
   const visit = visitOf(server, request)
   const added = scope.proxyHeaders.map(([name, value]) => [
@@ -204,15 +248,10 @@ function forward(server: Nginx, request: IncomingHttp, routed: Proxied, peers: r
   ])
   const merged: Record<string, string> = { ...request.headers, host: proxy.authority, ...Object.fromEntries(added) }
   const { host = "", ...headers } = merged
-  const { port = 0, host: name = "", resolves = false } = peers[0] ?? {}
   server.call(
     {
-      type: "call",
-      // nginx's own resolver applies no search domains.
-      host:
-        resolves && !parseAddress(name) ? name.replace(/\.?$/, ".") : (server.memory.loaded?.addresses[name] ?? name),
-      port,
-      limitMicros: delayOf(scope.proxyTimeoutMicros),
+      ...targetOf(server, attempt),
+      limitMicros: delayOf(scope.readTimeoutMicros),
       request: {
         type: "container/get",
         path: target,
@@ -224,28 +263,27 @@ function forward(server: Nginx, request: IncomingHttp, routed: Proxied, peers: r
         ...(request.body === undefined ? {} : { body: request.body }),
       },
     },
-    { type: "proxy", request, routed, peers },
+    { ...attempt, type: "proxy" },
   )
 }
 
-function proxied(server: Nginx, pending: Extract<Pending, { type: "proxy" }>, result: CallResult): void {
-  const { request, routed, peers } = pending
+function proxied(server: Nginx, { request, routed, peers, isReachable }: Try, result: CallResult): void {
   const { scope } = routed
   const visit = visitOf(server, request)
   if (result.type === "done" && result.response?.type === "http")
     return finish(server, request, visit, { scope, response: result.response })
   const why = result.type === "failed" ? result.why : "reset"
-  const { errno, text } = errnoOf(why)
+  const isSilent = result.type === "failed" && why === "timeout" && !result.synLost
+  const failure: FailedTry = { why, wasConnected: why === "reset" || isSilent }
   const { host = "", port = 0 } = peers[0] ?? {}
   const upstream = `, upstream: "http://${result.address}:${port}${routed.target}"`
-  const failure = why === "timeout" ? "upstream timed out" : "connect() failed"
   // A slow server and a machine that is off look the same to a simulated client, so the log then names no phase.
-  const isPhaseKnown = result.type !== "failed" || why !== "timeout" || result.synLost
-  const phase = isPhaseKnown ? " while connecting to upstream" : ""
+  const message = isSilent && !isReachable ? failedCall(failure) : describeFailure(failure)
   if (why === "unresolved") logError(server, visit, `${host} could not be resolved (3: Host not found)`)
-  else logError(server, visit, `${failure} (${errno}: ${text})${phase}`, upstream)
-  if (peers.length > 1) return forward(server, request, routed, peers.slice(1))
-  const failed = { scope, response: errorPage(why === "timeout" ? 504 : 502, visit) }
+  else logError(server, visit, message, upstream)
+  if (peers.length > 1 && mayTryAgain(defaultConditions, visit.method, failure))
+    return beginTry(server, { request, routed, peers: peers.slice(1) })
+  const failed = { scope, response: errorPage(statusOfFailure(failure), visit) }
   const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
   finish(server, request, visit, virtual ? withErrorPage(virtual, visit, workerFiles(server), failed) : failed)
 }
