@@ -3,7 +3,7 @@ import { isObject, type Json, type JsonObject } from "../base/json.ts"
 import { isCloudDriver } from "./rules/csi.ts"
 import type { Kind } from "./kind.ts"
 import { controllerOf, type ApiObject } from "./meta.ts"
-import { ingressNotSimulated } from "./kinds/networking/ingress-not-simulated.ts"
+import { ingressNotSimulated, ingressSettingsNotSimulated } from "./kinds/networking/ingress-not-simulated.ts"
 import { podNotEnforced, podNotSimulated, volumeSources, volumesOf } from "./kinds/core/pod/not-simulated.ts"
 
 /** A field that is stored and served but has no effect. */
@@ -70,6 +70,7 @@ export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = fal
   const listed = firstRelease ? { ...kind.notSimulated, ...withoutCsi[kind.kind] } : kind.notSimulated
   const own = Object.entries(listed).flatMap(([path, why]) => found(fields, path, why))
   if (kind.kind === "Ingress" && !kind.defined) return [...own, ...ingressNotSimulated(object)]
+  if (kind.kind === "ConfigMap" && !kind.defined) return [...own, ...ingressSettingsNotSimulated(object)]
   if (kind.kind === "PersistentVolume" && !firstRelease) return [...own, ...foreignDriver(fields)]
   if (kind.podSpec === "") return own
   const spec = at(fields, kind.podSpec)

@@ -1,5 +1,6 @@
 import { listAt, textAt } from "../../../base/json-path.ts"
 import type { ApiObject } from "../../meta.ts"
+import type { ConfigMap } from "../core/config-map.ts"
 
 const prefix = "nginx.ingress.kubernetes.io/"
 const obeyed: readonly string[] = [
@@ -8,7 +9,11 @@ const obeyed: readonly string[] = [
   "ssl-redirect",
   "force-ssl-redirect",
   "proxy-body-size",
+  "proxy-connect-timeout",
   "proxy-read-timeout",
+  "proxy-next-upstream",
+  "proxy-next-upstream-timeout",
+  "proxy-next-upstream-tries",
   "affinity",
   "session-cookie-name",
   "session-cookie-path",
@@ -16,6 +21,7 @@ const obeyed: readonly string[] = [
   "session-cookie-expires",
   "session-cookie-secure",
   "session-cookie-samesite",
+  "session-cookie-change-on-failure",
   "canary",
   "canary-by-header",
   "canary-by-header-value",
@@ -51,11 +57,34 @@ function pcrePaths(ingress: ApiObject): readonly Gap[] {
   )
 }
 
+/** nginx can retry without a limit, which would flood the simulation if every endpoint refuses at once. */
+export const upstreamTriesMax = 20
+
+function unlimitedTries({ metadata }: ApiObject): readonly Gap[] {
+  const name = `${prefix}proxy-next-upstream-tries`
+  const tries = Number.parseInt(metadata.annotations?.[name] ?? "", 10)
+  const why = `a request gets at most ${upstreamTriesMax} tries`
+  return tries === 0 || tries > upstreamTriesMax ? [{ path: `metadata.annotations[${name}]`, why }] : []
+}
+
 /** The annotations and paths of an Ingress that the simulated ingress-nginx ignores. */
 export function ingressNotSimulated(ingress: ApiObject): readonly Gap[] {
   const { annotations = {} } = ingress.metadata
   const ignored = Object.keys(annotations)
     .filter((name) => isSetting(name) && !obeyed.includes(name))
     .map((name) => ({ path: `metadata.annotations[${name}]`, why: "the ingress controller ignores this annotation" }))
-  return [...ignored, ...pcrePaths(ingress)]
+  return [...ignored, ...unlimitedTries(ingress), ...pcrePaths(ingress)]
+}
+
+/** The names of the controller's ConfigMaps in its published manifests, its chart and minikube's add-on. */
+const controllerConfigMap = /(ingress-nginx|nginx-ingress)-controller$|^(nginx-configuration|(tcp|udp)-services)$/
+
+/** The keys of the ingress controller's ConfigMap, none of which has an effect. Other ConfigMaps have no such keys. */
+export function ingressSettingsNotSimulated({ metadata, data }: ConfigMap): readonly Gap[] {
+  const isLabelled = metadata.labels?.["app.kubernetes.io/name"] === "ingress-nginx"
+  if (!isLabelled && !controllerConfigMap.test(metadata.name)) return []
+  return Object.keys(data ?? {}).map((key) => {
+    const instead = obeyed.includes(prefix + key) ? `, so give each Ingress the annotation ${prefix}${key}` : ""
+    return { path: `data[${key}]`, why: `the ingress controller does not read its ConfigMap${instead}` }
+  })
 }
