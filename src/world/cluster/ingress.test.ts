@@ -4,7 +4,7 @@ import { Laptop } from "../../dev/testing/laptop.ts"
 import type { Ingress } from "../../kubernetes/addons/ingress-nginx/ingress.ts"
 import { chooseRoute } from "../../kubernetes/addons/ingress-nginx/routes.ts"
 
-const visit = { headers: {}, draw: () => 0 }
+const visit = { headers: {}, draw: () => 0, hasEndpoints: () => true }
 
 it("routes Ingress traffic from every node once a controller is running", () => {
   const laptop = new Laptop({ nodes: 2 })

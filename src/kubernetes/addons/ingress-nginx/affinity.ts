@@ -1,6 +1,7 @@
 // https://kubernetes.github.io/ingress-nginx/user-guide/nginx-configuration/annotations/#session-affinity
 import { fingerprint } from "../../../core/base/hash.ts"
 import type { WebRequest, WebResponse } from "../../../machine/net/web.ts"
+import { hostPortOf, type Target } from "./external-name.ts"
 import { annotationOf, cookieOf, type Ingress } from "./ingress.ts"
 
 /** The session cookie of one request. */
@@ -9,6 +10,8 @@ export interface Affinity {
   readonly attributes: string
   /** The value that the client has sent. */
   readonly value: string | null
+  /** Whether a failed try moves the session to another endpoint. Otherwise every try goes to the same one. */
+  readonly changesOnFailure: boolean
 }
 
 export function affinityOf(ingress: Ingress, { headers = {}, path, tls }: WebRequest): Affinity | undefined {
@@ -25,19 +28,22 @@ export function affinityOf(ingress: Ingress, { headers = {}, path, tls }: WebReq
     "HttpOnly",
     setting("samesite") && `SameSite=${setting("samesite")}`,
   ]
-  return { name, attributes: attributes.filter(Boolean).join("; "), value: cookieOf(headers, name) ?? null }
+  return {
+    name,
+    attributes: attributes.filter(Boolean).join("; "),
+    value: cookieOf(headers, name) ?? null,
+    changesOnFailure: setting("change-on-failure") === "true",
+  }
 }
 
-const valueFor = (endpoint: string): string => fingerprint(`session/${endpoint}`, 2)
+const valueFor = (endpoint: Target): string => fingerprint(`session/${hostPortOf(endpoint)}`, 2)
 
-/** The index of the endpoint that the client's cookie names, if it is among them. */
-export function stickyEndpoint(affinity: Affinity | undefined, endpoints: readonly string[]): number | undefined {
-  const index = affinity ? endpoints.findIndex((endpoint) => valueFor(endpoint) === affinity.value) : -1
-  return index < 0 ? undefined : index
-}
+/** The endpoint that the client's cookie names, if it is among them. */
+export const stickyEndpoint = (affinity: Affinity | undefined, endpoints: readonly Target[]): Target | undefined =>
+  affinity && endpoints.find((endpoint) => valueFor(endpoint) === affinity.value)
 
 /** Sets the cookie, unless the client has that of this endpoint. */
-export function withSessionCookie(response: WebResponse, affinity: Affinity, endpoint: string): WebResponse {
+export function withSessionCookie(response: WebResponse, affinity: Affinity, endpoint: Target): WebResponse {
   if (affinity.value === valueFor(endpoint)) return response
   const cookies = [response.headers?.["set-cookie"], `${affinity.name}=${valueFor(endpoint)}; ${affinity.attributes}`]
   return { ...response, headers: { ...response.headers, "set-cookie": cookies.filter(Boolean).join(", ") } }

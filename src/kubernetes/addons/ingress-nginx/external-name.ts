@@ -11,6 +11,8 @@ export interface Target {
   readonly port: number
 }
 
+export const hostPortOf = ({ address, port }: Target): string => `${address}:${port}`
+
 export interface ExternalBackend {
   readonly nameServer: string
   /** The names still to query. Empty once the lookup has ended. */

@@ -1,29 +1,14 @@
 import { certificateIn } from "../../../core/api/x509/server-certificates.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import type { Result } from "../../../core/base/result.ts"
-import { stamps } from "../../../machine/containers/logs.ts"
 import { reviewIn, reviewResponse } from "../../../machine/containers/programs/webhook-server.ts"
-import { newBacklog, type Backlog } from "../../../machine/containers/resources/backlog.ts"
+import { newBacklog } from "../../../machine/containers/resources/backlog.ts"
 import { mayServe } from "../../../machine/containers/programs/request-backlog.ts"
 import { klog, machineOf } from "../../../machine/containers/programs/startup.ts"
-import {
-  withoutPort,
-  metricsResponse,
-  type TlsReply,
-  type WebRequest,
-  type WebResponse,
-} from "../../../machine/net/web.ts"
+import { withoutPort, metricsResponse, type TlsReply, type WebResponse } from "../../../machine/net/web.ts"
 import { Table } from "../../../core/base/table.ts"
-import { deepFreeze } from "../../../core/base/freeze.ts"
 import { nextOnGrid, plus, seconds, type Micros } from "../../../core/base/time.ts"
-import {
-  apiClient,
-  sendRequest,
-  requester,
-  receiveReplies,
-  type ApiClient,
-  type Requester,
-} from "../../client/api-client.ts"
+import { apiClient, sendRequest, requester, receiveReplies } from "../../client/api-client.ts"
 import {
   isForInformer,
   startInformer,
@@ -32,9 +17,8 @@ import {
   objectsOf,
   type Informer,
 } from "../../client/informer.ts"
-import { exchange, retryOpen, type ExchangeFailed } from "../../../machine/net/exchange.ts"
 import { tapOf } from "../../../machine/net/packet-tap.ts"
-import { noSockets, type Sockets } from "../../../machine/net/sockets.ts"
+import { noSockets } from "../../../machine/net/sockets.ts"
 import type { Context, Program } from "../../../core/sim/types.ts"
 import {
   exitWith,
@@ -42,75 +26,32 @@ import {
   isProcessRequest,
   portBinding,
   writeOutput,
-  type Outcome,
   type PortRequest,
   type ProcessRequest,
   type ProcessConfig,
 } from "../../../machine/containers/programs/contract.ts"
-import type { EndpointSlice, Service } from "../kube-proxy/services.ts"
 import { withRoutingLag } from "../routing-lag.ts"
-import { endpointsOf } from "../service-endpoints.ts"
-import { backendPortOf } from "./backend-port.ts"
+import { countEndpoints } from "./balancer.ts"
 import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
-import { affinityOf, stickyEndpoint, withSessionCookie, type Affinity } from "./affinity.ts"
-import { armTimeout, awaitResponse, cancelTimeout, checkConnection, connectMax, readMaxOf } from "./timeouts.ts"
+import { answer, beginProxying, onFailure, onResolved, onResponse, onSynLost, onTimeout, page } from "./proxy.ts"
+import type { Get, IngressState, RoutedRequest } from "./state.ts"
+import { checkConnection } from "./timeouts.ts"
 import { admitIngress } from "./admission.ts"
 import { asPlain, bodyBytesMax, type Ingress } from "./ingress.ts"
 import { publishedAddresses } from "./published-addresses.ts"
-import { chooseRoute, type Route } from "./routes.ts"
-import { externalBackendOf, withResponse, type ExternalBackend, type Target } from "./external-name.ts"
-import { isDatagram, sendDatagram } from "../../../machine/net/datagram.ts"
-import { isDnsResponse, isPublicName, type DnsResponse } from "../../../machine/net/resolver.ts"
+import { chooseRoute } from "./routes.ts"
+import { isDatagram } from "../../../machine/net/datagram.ts"
+import { isDnsResponse } from "../../../machine/net/resolver.ts"
 import { sizeOfText } from "../../../machine/shell/large-files.ts"
 import { denialIn } from "../../client/failures.ts"
 import { readCommandLine } from "./flags.ts"
-import { accessLine, backendFindings, classFinding, classNameOf, type Finding } from "./log.ts"
-import { countRequest, ingressMetrics, type RouteCounts } from "./metrics.ts"
-
-type Get = ProcessRequest & Extract<PortRequest, { readonly type: "container/get" }>
-
-/** A client request that is being proxied to a Pod. */
-interface ProxiedRequest {
-  readonly request: Get
-  readonly route: Route
-  /** The endpoints ("address:port") that the request has been sent to so far. */
-  readonly tried: readonly string[]
-  readonly external?: ExternalBackend
-  readonly affinity?: Affinity
-  /** Absent if it is answered at once. */
-  readonly receivedAt?: Micros
-  /** When the latest endpoint must have responded. */
-  readonly readUntil?: Micros
-}
-
-interface IngressState {
-  readonly config: ProcessConfig
-  readonly flags: Readonly<Record<string, string>>
-  readonly net: Sockets
-  readonly client: ApiClient
-  readonly requester: Requester
-  readonly startedAt: Micros
-  readonly ingresses: Informer
-  readonly classes: Informer
-  readonly services: Informer
-  readonly slices: Informer
-  readonly secrets: Informer
-  /** What the last check found, kept so that each finding is logged only when it first appears. */
-  findings?: readonly string[]
-  next: number
-  /** Whether an injected fault makes the health check fail. */
-  failing: boolean
-  readonly proxied: Table<number, ProxiedRequest>
-  readonly backlog: Backlog
-  readonly counts: RouteCounts
-}
+import { backendFindings, classFinding, classNameOf, errorLine, type Finding } from "./log.ts"
+import { ingressMetrics } from "./metrics.ts"
 
 const httpPort = 80
 const httpsPort = 443
 /** The port of the health check (`--healthz-port`). */
 const healthPort = 10254
-/** The most endpoints to try for one request. */
-const triesMax = 3
 const cpuMicrosPerRequest = 150
 /** `--post-shutdown-grace-period`. */
 const shutdownDelay = seconds(10)
@@ -153,6 +94,7 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
       next: 1,
       failing: false,
       proxied: new Table(),
+      turns: new Table(),
       backlog: newBacklog(config.container),
       counts: new Table(),
       ingresses: watched("networking.k8s.io", "ingresses"),
@@ -185,11 +127,11 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
     if (body.type === "ingress/stopped") return exitWith(context, state.config, 0)
     if (body.type === "process/impaired") return void (state.failing = body.failing)
     if (body.type === "ingress/status") return updateStatuses(state, context)
-    if (body.type === "ingress/late") return tryNextEndpoint(state, context, body.number, body.phase)
+    if (body.type === "ingress/late") return onTimeout(state, context, body)
     if (body.type === "ingress/check") return checkConnection(context, state.config.address, body)
-    if (body.type === "container/outcome") return onResponse(state, context, body.tag, body.result)
+    if (body.type === "container/outcome") return onResponse(state, context, body)
     if (body.type === "exchange/failed") return onFailure(state, context, body)
-    if (body.type === "exchange/again") return void retryOpen(context, body)
+    if (body.type === "exchange/again") return onSynLost(state, context, body)
     if (isDatagram(body) && isDnsResponse(body.payload)) return onResolved(state, context, body.payload)
     if (isProcessRequest(body)) return onRequest(state, context, body)
     const events = receiveReplies(context, state.net, state.client, body)?.replies ?? []
@@ -249,13 +191,11 @@ function certificateFindings(state: IngressState): readonly Finding[] {
 
 function logFindings(state: IngressState, context: Context): void {
   if (!informersOf(state).every(({ synced }) => synced)) return
-  const countEndpoints = (name: string, port: number | string): number | undefined => {
-    const service = state.services.cache.get(name) as Service | undefined
-    return service && (service.spec?.type === "ExternalName" ? 1 : backendsOf(state, name, port).length)
-  }
   const findings = [
     ...objectsOf<Ingress>(state.ingresses).map((ingress) => classFinding(ingress, isOwn(state, ingress))),
-    ...ownIngresses(state).flatMap((ingress) => backendFindings(ingress, countEndpoints)),
+    ...ownIngresses(state).flatMap((ingress) =>
+      backendFindings(ingress, (service, port) => countEndpoints(state, { service, port })),
+    ),
     ...certificateFindings(state),
   ]
   const known = new Set(state.findings)
@@ -272,13 +212,6 @@ function handshake(state: IngressState, context: Context, serverName: string): N
   const defaultValue = secret && certificateIn(secret)
   return { certificate: defaultValue?.ok ? defaultValue.value : fakeCertificate(context.epochMicros + state.startedAt) }
 }
-
-/** The request fields forwarded to the backend, besides the path and the host. */
-const forwarded = ({ method = "GET", headers, body, tls, passage, client }: Get): Partial<WebRequest> => ({
-  method,
-  headers: { ...headers, "x-forwarded-for": passage?.client ?? client, "x-forwarded-proto": tls ? "https" : "http" },
-  ...(body === undefined ? {} : { body }),
-})
 
 function onRequest(state: IngressState, context: Context, request: ProcessRequest): void {
   // The published manifests run this as their preStop hook. It stops the controller.
@@ -312,57 +245,31 @@ function onRequest(state: IngressState, context: Context, request: ProcessReques
     return respondToRequest(context, request, review(state, request))
   if (isHttps(request) && !request.tls)
     return respondToRequest(context, request, page(400, "The plain HTTP request was sent to HTTPS port"))
+  routeRequest(state, context, request)
+}
+
+function routeRequest(state: IngressState, context: Context, request: Get): void {
   const { path, tls, agent, headers } = request
   const host = withoutPort(request.host ?? "")
   const chosen = chooseRoute(ownIngresses(state), host, path, {
     headers: { "user-agent": agent, ...headers },
     draw: (below) => context.draw("canary weight", below),
+    hasEndpoints: (route) => Boolean(countEndpoints(state, route)),
   })
   const matched = chosen && { object: chosen.route.ingress.metadata.name, rule: chosen.rule }
   tapOf(context)?.proxied(context, { kind: "Ingress", host, path, ...matched })
   if (!chosen) return respondToRequest(context, request, page(404, "Not Found"))
   const { route, settings = route.ingress } = chosen
+  const routed: RoutedRequest = { request, route, receivedAt: context.now, tried: [], statuses: [] }
   if (!tls && redirectsToHttps(settings, certificateOf(state, host) !== undefined)) {
     const location = `https://${host}${path}`
-    return answer(
-      state,
-      context,
-      { request, route, tried: [] },
-      { ...page(308, "Permanent Redirect"), headers: { location } },
-    )
+    return answer(state, context, routed, { ...page(308, "Permanent Redirect"), headers: { location } })
   }
   const bodyBytes = sizeOfText(request.body ?? "")
-  if (bodyBytes > bodyBytesMax(settings)) {
-    const error = `client intended to send too large body: ${bodyBytes} bytes, server: ${host}`
-    writeOutput(context, state.config, `${stamps.error} [error] 29#29: ${error}\n`)
-    return answer(state, context, { request, route, tried: [] }, page(413, "Request Entity Too Large"))
-  }
-  const number = state.next++
-  const affinity = affinityOf(settings, request)
-  const external = externalBackendOf(context, state.config, state.services.cache.get(route.service), route.port)
-  state.proxied.set(
-    number,
-    deepFreeze({
-      request,
-      route,
-      tried: [],
-      receivedAt: context.now,
-      ...(external && { external }),
-      ...(affinity && { affinity }),
-    }),
-  )
-  send(state, context, number)
-}
-
-function onResolved(state: IngressState, context: Context, response: DnsResponse): void {
-  const proxied = state.proxied.get(response.id)
-  if (proxied?.external?.candidates[0] !== response.name) return
-  if (response.code === "SERVFAIL" && isPublicName(response.name)) {
-    const body = `Orrery: the internet is not simulated, so ${response.name} has no address here\n`
-    return end(state, context, response.id, { type: "http", status: 503, body })
-  }
-  state.proxied.set(response.id, deepFreeze({ ...proxied, external: withResponse(proxied.external, response) }))
-  send(state, context, response.id)
+  if (bodyBytes <= bodyBytesMax(settings)) return beginProxying(state, context, routed, settings)
+  const error = `client intended to send too large body: ${bodyBytes} bytes`
+  writeOutput(context, state.config, errorLine(state.next++, error, routed))
+  answer(state, context, routed, page(413, "Request Entity Too Large"))
 }
 
 /** Whether an Ingress's class belongs to this controller, by `ingressClassName` or the legacy annotation. */
@@ -380,127 +287,6 @@ const ownIngresses = (state: IngressState): readonly Ingress[] =>
     .map((ingress) => (state.flags["ignore-annotations"] ? asPlain(ingress) : ingress))
 
 type ClassObject = Ingress & { readonly spec?: { readonly controller?: string } }
-
-/** Sends a request to the next untried endpoint, round robin. */
-function send(state: IngressState, context: Context, number: number, ifNoneIsLeft = page(502, "Bad Gateway")): void {
-  const proxied = state.proxied.get(number)
-  if (!proxied) return
-  const { request, route, tried, external, affinity } = proxied
-  const [name] = external?.candidates ?? []
-  if (external && name !== undefined) {
-    sendDatagram(context, external.nameServer, 53, Object.freeze({ id: number, name, type: "A" }), state.config.address)
-    return armTimeout(context, number, "connect", plus(context.now, connectMax))
-  }
-  const endpoints = (external?.endpoints ?? backendsOf(state, route.service, route.port)).filter(
-    (endpoint) => !tried.includes(hostPortOf(endpoint)),
-  )
-  const sticky = stickyEndpoint(affinity, endpoints.map(hostPortOf))
-  const endpoint = endpoints[sticky ?? number % Math.max(1, endpoints.length)]
-  if (!endpoint)
-    return end(state, context, number, tried.length === 0 ? page(503, "Service Temporarily Unavailable") : ifNoneIsLeft)
-  const tag = `${number}/${tried.length + 1}`
-  const readMax = readMaxOf(route.ingress)
-  state.proxied.set(
-    number,
-    deepFreeze({ ...proxied, readUntil: plus(context.now, readMax), tried: [...tried, hostPortOf(endpoint)] }),
-  )
-  exchange(
-    context,
-    state.config.address,
-    { protocol: "tcp", address: endpoint.address, port: endpoint.port },
-    {
-      type: "container/get",
-      tag,
-      path: route.path,
-      agent: request.agent,
-      client: request.client,
-      host: request.host,
-      ...forwarded(request),
-    },
-    request.passage?.steps !== undefined,
-  )
-  awaitResponse(context, { number, tag, endpoint }, readMax)
-}
-
-const hostPortOf = ({ address, port }: Target): string => `${address}:${port}`
-
-function backendsOf({ services, slices }: IngressState, name: string, port: number | string): readonly Target[] {
-  const service = services.cache.get(name) as Service | undefined
-  return (service && endpointsOf(service, objectsOf<EndpointSlice>(slices), backendPortOf(service, port) ?? port)) ?? []
-}
-
-/** Retries a request with another endpoint. Like nginx, it never repeats a POST or PATCH that may have arrived. */
-function tryNextEndpoint(
-  state: IngressState,
-  context: Context,
-  number: number,
-  failure: "connect" | "read" | "reset",
-): void {
-  cancelTimeout(context, number)
-  const proxied = state.proxied.get(number)
-  if (!proxied) return
-  const timedOut = page(504, "Gateway Time-out")
-  const error = failure === "read" ? timedOut : page(502, "Bad Gateway")
-  const mayRepeat = failure === "connect" || !["POST", "PATCH"].includes(proxied.request.method ?? "GET")
-  if (proxied.external?.candidates.length) end(state, context, number, page(503, "Service Temporarily Unavailable"))
-  else if (!mayRepeat) end(state, context, number, error)
-  else if (proxied.tried.length < triesMax) send(state, context, number, error)
-  else end(state, context, number, timedOut)
-}
-
-interface CurrentTry {
-  readonly number: number
-  readonly readUntil: Micros
-  readonly isCheck: boolean
-}
-
-/** Undefined if the tag is that of an endpoint on which the controller has given up. */
-function currentTry({ proxied }: IngressState, tag: string): CurrentTry | undefined {
-  const [number, count, check] = tag.split("/")
-  const { tried, readUntil } = proxied.get(Number(number)) ?? {}
-  if (readUntil === undefined || tried?.length !== Number(count)) return undefined
-  return { number: Number(number), readUntil, isCheck: check !== undefined }
-}
-
-function onResponse(state: IngressState, context: Context, tag: string, result: Outcome["result"]): void {
-  const current = currentTry(state, tag)
-  if (current?.isCheck) armTimeout(context, current.number, "read", current.readUntil)
-  else if (current) end(state, context, current.number, result)
-}
-
-function onFailure(state: IngressState, context: Context, { tag, error }: ExchangeFailed): void {
-  const current = currentTry(state, tag)
-  if (current && !current.isCheck)
-    tryNextEndpoint(state, context, current.number, error.code === "reset" ? "reset" : "connect")
-}
-
-function end(state: IngressState, context: Context, number: number, result: Outcome["result"]): void {
-  const proxied = state.proxied.get(number)
-  if (!proxied) return
-  state.proxied.delete(number)
-  cancelTimeout(context, number)
-  answer(state, context, proxied, result)
-}
-
-/** Like the real default server, the controller does not log a request that matches no rule. */
-function answer(state: IngressState, context: Context, proxied: ProxiedRequest, result: Outcome["result"]): void {
-  const { request, route, tried, receivedAt = context.now } = proxied
-  if (result.type === "http" && state.flags["enable-metrics"] === "true")
-    countRequest(state.counts, route, request.method ?? "GET", result.status, context.now - receivedAt)
-  const client = request.passage?.client ?? request.client
-  if (result.type === "http")
-    writeOutput(context, state.config, accessLine({ ...request, client }, route, tried, result))
-  const { affinity } = proxied
-  const endpoint = tried.at(-1)
-  const isSticky = affinity && endpoint !== undefined && result.type === "http"
-  respondToRequest(context, request, isSticky ? withSessionCookie(result, affinity, endpoint) : result)
-}
-
-const page = (status: number, title: string): WebResponse => ({
-  type: "http",
-  status,
-  body: `<html>\r\n<head><title>${status} ${title}</title></head>\r\n<body>\r\n<center><h1>${status} ${title}</h1></center>\r\n<hr><center>nginx</center>\r\n</body>\r\n</html>\r\n`,
-})
 
 const addressesOf = ({ flags, services, slices }: IngressState, context: Context): readonly JsonObject[] =>
   publishedAddresses(flags, services, slices, machineOf(context).resolve)

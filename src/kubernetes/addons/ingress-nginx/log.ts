@@ -1,9 +1,10 @@
 // The lines of the controller's log. It is the only place that says why an Ingress is ignored.
 import { structured, type Level } from "../../../machine/config/klog.ts"
 import { stamps } from "../../../machine/containers/logs.ts"
-import type { WebRequest, WebResponse } from "../../../machine/net/web.ts"
+import type { WebResponse } from "../../../machine/net/web.ts"
+import { hostPortOf } from "./external-name.ts"
 import { rulesOf, type Ingress } from "./ingress.ts"
-import type { Route } from "./routes.ts"
+import type { Get, RoutedRequest } from "./state.ts"
 
 /** Something that the controller logs when it first notices it. */
 export type Finding = readonly [level: Level, text: string]
@@ -42,13 +43,27 @@ export function backendFindings(
     })
 }
 
-/** The default format, without the request's length and ID and the times. */
-export function accessLine(
-  { client, method = "GET", path, agent }: WebRequest,
-  { service, port }: Route,
-  tried: readonly string[],
-  { status, body }: WebResponse,
-): string {
-  const upstream = `[${service.replace("/", "-")}-${port}] [] ${tried.length > 0 ? `${tried.join(", ")} ${status}` : "- -"}`
-  return `${client} - - [${stamps.access}] "${method} ${path} HTTP/1.1" ${status} ${body.length} "-" "${agent}" ${upstream}\n`
+export const clientOf = ({ passage, client }: Get): string => passage?.client ?? client
+
+const requestLineOf = ({ method = "GET", path }: Get): string => `${method} ${path} HTTP/1.1`
+
+/** The default format, without the request's length and ID, and the lengths and times of its tries. */
+export function accessLine({ request, route, tried, statuses }: RoutedRequest, { status, body }: WebResponse): string {
+  const backend = `[${route.service.replace("/", "-")}-${route.port}] []`
+  const tries = tried.length > 0 ? `${tried.map(hostPortOf).join(", ")} ${statuses.join(", ")}` : "- -"
+  const outcome = `${status} ${body.length} "-" "${request.agent}"`
+  return `${clientOf(request)} - - [${stamps.access}] "${requestLineOf(request)}" ${outcome} ${backend} ${tries}\n`
+}
+
+/** A line of nginx's error log. `number` is that of the client's connection. */
+export function errorLine(number: number, message: string, { request, route, tried }: RoutedRequest): string {
+  const endpoint = tried.at(-1)
+  const details = [
+    `client: ${clientOf(request)}`,
+    `server: ${route.host || "_"}`,
+    `request: "${requestLineOf(request)}"`,
+    ...(endpoint ? [`upstream: "http://${hostPortOf(endpoint)}${route.path}"`] : []),
+    `host: "${request.host ?? ""}"`,
+  ]
+  return `${stamps.error} [error] 29#29: *${number} ${message}, ${details.join(", ")}\n`
 }

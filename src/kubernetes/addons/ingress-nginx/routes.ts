@@ -7,6 +7,8 @@ import { annotationOf, isSameLocation, rulesOf, type Backend, type Ingress, type
 /** The target of a request: a Service port (number or name) and the path to request from it. */
 export interface Route {
   readonly ingress: Ingress
+  /** The host of the rule, or "" if it has none. */
+  readonly host: string
   readonly service: string
   readonly port: number | string
   readonly path: string
@@ -29,7 +31,7 @@ export function chooseRoute(
   ingresses: readonly Ingress[],
   host: string,
   url: string,
-  visit: Visit,
+  visit: Visit & { readonly hasEndpoints: (route: Route) => boolean },
 ): Chosen | undefined {
   const [path = "/"] = url.split(/[?#]/)
   const ageKey = ({ metadata }: Ingress): string =>
@@ -48,35 +50,43 @@ export function chooseRoute(
   ).find((fits) => hosts.some(fits))
   const fitting = rules.filter((rule) => level?.(rule.host) && fitsPath(rule, path))
   const [best] = fitting.toSorted((a, b) => weightOf(b) - weightOf(a))
-  const canary =
-    best &&
-    all
+  if (best) {
+    const target = rewritten(best, url)
+    const main = routeTo(best, best.path.backend, target, ruleText(best))
+    const rule = all
       .filter(isCanary)
       .flatMap(rulesOf)
-      .find((rule) => isSameLocation(rule, best))
-  if (canary && goesToCanary(canary.ingress, visit)) {
-    const chosen = routeTo(canary.ingress, canary.path.backend, rewritten(best, url), `canary for ${ruleText(best)}`)
+      .find((each) => isSameLocation(each, best))
+    const canary = rule && routeTo(rule, rule.path.backend, target, `canary for ${ruleText(best)}`)
+    if (!main || !canary) return main
+    // The balancer of the main backend makes the decision, and a backend without endpoints has no balancer.
+    const canChoose = visit.hasEndpoints(main.route) && visit.hasEndpoints(canary.route)
     // A canary has the settings of the main Ingress.
-    return chosen && { ...chosen, settings: best.ingress }
+    return canChoose && goesToCanary(canary.route.ingress, visit) ? { ...canary, settings: best.ingress } : main
   }
-  if (best) return routeTo(best.ingress, best.path.backend, rewritten(best, url), ruleText(best))
   const defaultValue = inOrder.find(
     ({ spec }) => spec?.defaultBackend && (!spec.rules?.length || spec.rules.some((rule) => level?.(rule.host ?? ""))),
   )
   return (
-    defaultValue?.spec?.defaultBackend && routeTo(defaultValue, defaultValue.spec.defaultBackend, url, "defaultBackend")
+    defaultValue?.spec?.defaultBackend &&
+    routeTo({ ingress: defaultValue, host: "" }, defaultValue.spec.defaultBackend, url, "defaultBackend")
   )
 }
 
 const ruleText = ({ host, path: { path = "/", pathType } }: Rule): string =>
   `host: ${host || "*"}, path: ${path}${pathType ? ` (${pathType})` : ""}`
 
-function routeTo(ingress: Ingress, { service }: Backend, path: string, rule: string): Chosen | undefined {
+function routeTo(
+  { ingress, host }: Pick<Rule, "ingress" | "host">,
+  { service }: Backend,
+  path: string,
+  rule: string,
+): Chosen | undefined {
   const { metadata } = ingress
   const port = service?.port?.number ?? service?.port?.name
   return service && port !== undefined
     ? {
-        route: { ingress, service: `${metadata.namespace}/${service.name}`, port, path },
+        route: { ingress, host, service: `${metadata.namespace}/${service.name}`, port, path },
         rule: `${rule} → Service ${service.name}:${port}`,
       }
     : undefined

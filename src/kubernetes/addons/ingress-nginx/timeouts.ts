@@ -1,10 +1,10 @@
-// How long the controller waits for an endpoint. An exchange does not report its handshake, so shortly before the connect
-// timeout, the controller opens a second connection. If that is accepted, the endpoint is only slow.
-import { millis, plus, seconds, type Micros } from "../../../core/base/time.ts"
+// How long the controller waits for an endpoint. An exchange does not report its handshake, so shortly before the first
+// timeout, the controller opens a second connection. If the endpoint's machine answers that, the endpoint is only slow.
+import { millis, plus, type Micros } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { exchange } from "../../../machine/net/exchange.ts"
 import type { Target } from "./external-name.ts"
-import { annotationOf, type Ingress } from "./ingress.ts"
+import type { ProxySettings } from "./proxy-settings.ts"
 
 export interface UpstreamTimeout {
   readonly type: "ingress/late"
@@ -12,11 +12,15 @@ export interface UpstreamTimeout {
   readonly phase: "connect" | "read"
 }
 
-interface ConnectCheck {
-  readonly type: "ingress/check"
+interface Sent {
   readonly number: number
   readonly tag: string
   readonly endpoint: Target
+}
+
+interface ConnectCheck extends Sent {
+  readonly type: "ingress/check"
+  readonly connectUntil: Micros
 }
 
 declare module "../../../core/sim/types.ts" {
@@ -25,29 +29,26 @@ declare module "../../../core/sim/types.ts" {
   }
 }
 
-/** nginx's `proxy_connect_timeout`, as the controller sets it. */
-export const connectMax = seconds(5)
+/** It is shorter than any timeout, because those are whole seconds. */
 const checkTime = millis(500)
 
-/** An invalid value means the default. */
-export const readMaxOf = (ingress: Ingress): Micros =>
-  seconds(Number(/^[1-9]\d{0,5}$/.exec(annotationOf(ingress, "proxy-read-timeout") ?? "")?.[0] ?? 60))
-
-export const armTimeout = (context: Context, number: number, phase: UpstreamTimeout["phase"], at: Micros): void =>
-  context.backgroundTimer(`late/${number}`, at, { type: "ingress/late", number, phase })
+export function armTimeout(context: Context, number: number, phase: UpstreamTimeout["phase"], at: Micros): void {
+  const inFuture = Math.max(at, context.now + 1) as Micros
+  context.backgroundTimer(`late/${number}`, inFuture, { type: "ingress/late", number, phase })
+}
 
 export const cancelTimeout = (context: Context, number: number): void => context.cancel(`late/${number}`)
 
 /** Call it when a request has been sent to an endpoint. */
-export function awaitResponse(context: Context, sent: Omit<ConnectCheck, "type">, readMax: Micros): void {
-  if (readMax <= connectMax) return armTimeout(context, sent.number, "read", plus(context.now, readMax))
-  const at = (context.now + connectMax - checkTime) as Micros
-  context.backgroundTimer(`late/${sent.number}`, at, { type: "ingress/check", ...sent })
+export function awaitResponse(context: Context, sent: Sent, { connectMax, readMax }: ProxySettings): void {
+  const at = (context.now + Math.min(connectMax, readMax) - checkTime) as Micros
+  const check: ConnectCheck = { type: "ingress/check", ...sent, connectUntil: plus(context.now, connectMax) }
+  context.backgroundTimer(`late/${sent.number}`, at, check)
 }
 
 /** The reply has the tag of the request, followed by "/check". */
-export function checkConnection(context: Context, source: string, { number, tag, endpoint }: ConnectCheck): void {
-  const { address, port } = endpoint
-  exchange(context, source, { protocol: "tcp", address, port }, { type: "container/connect", tag: `${tag}/check` })
-  armTimeout(context, number, "connect", plus(context.now, checkTime))
+export function checkConnection(context: Context, source: string, check: ConnectCheck): void {
+  const { number, tag, endpoint, connectUntil } = check
+  exchange(context, source, { protocol: "tcp", ...endpoint }, { type: "container/connect", tag: `${tag}/check` })
+  armTimeout(context, number, "connect", connectUntil)
 }

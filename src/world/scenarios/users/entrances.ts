@@ -93,7 +93,8 @@ function throughIngress(ingress: ApiObject, query: EntranceQuery): Found {
     .flatMap((each) => listAt(each, "hosts"))
     .some((each) => matchesHost(text(each), host))
   const port = query.port ?? (hasTls ? 443 : 80)
-  const backend = chooseRoute([ingress], host, path, { headers: {}, draw: () => 0 })?.route.service
+  const backend = chooseRoute([ingress], host, path, { headers: {}, draw: () => 0, hasEndpoints: () => true })?.route
+    .service
   const objects = [keyOf("Ingress", ingress), ...(backend === undefined ? [] : [`services/${backend}`])]
   return success({ addresses, port, host, path, tls: port === 443, objects })
 }
