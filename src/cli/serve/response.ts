@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http"
 import { promisify } from "node:util"
 import { constants, gzip } from "node:zlib"
+import { parseQuery, wantsPretty } from "../../core/api/path.ts"
 import { isObject, type Json } from "../../core/base/json.ts"
 import type { HttpResponse } from "../../machine/net/http.ts"
 import { documentHeaders, documentInProtobuf, wantsDocument } from "./protobuf/openapi.ts"
@@ -40,7 +41,8 @@ export async function sendResponse(
 function textOf(request: IncomingMessage, body: Json): string {
   if (typeof body === "string") return body
   if (isObject(body) && ("gitVersion" in body || Array.isArray(body["paths"]))) return prettyText(body)
-  return `${wantsPretty(request) ? prettyText(body) : jsonText(body)}\n`
+  const query = parseQuery(request.url?.split("?")[1] ?? "")
+  return `${wantsPretty(query, request.headers["user-agent"]) ? prettyText(body) : jsonText(body)}\n`
 }
 
 /**
@@ -54,10 +56,3 @@ export const wireHeaders = (headers: HttpResponse["headers"]): Readonly<Record<s
       Buffer.from(value.replaceAll(/\p{Cc}/gu, " "), "utf8").toString("latin1"),
     ]),
   )
-
-/** Whether to pretty-print for a human reader. Upstream: isPrettyPrint. */
-function wantsPretty({ url = "", headers }: IncomingMessage): boolean {
-  const parameter = /[?&]pretty(?:=([^&]*))?(?:&|$)/.exec(url)
-  if (parameter) return parameter[1] !== "false" && parameter[1] !== "0"
-  return /^(?:curl|Wget|Mozilla\/5\.0)/.test(headers["user-agent"] ?? "")
-}

@@ -125,6 +125,12 @@ function listOrWatch(info: { verb: string; name: string }, query: Query): void {
 export const first = (query: Query, name: string): string | undefined =>
   Object.hasOwn(query, name) ? query[name]?.[0] : undefined
 
+/** Whether a JSON response is indented for a human reader. Upstream: isPrettyPrint. */
+export function wantsPretty(query: Query, userAgent = ""): boolean {
+  const parameter = first(query, "pretty")
+  return parameter ? /^(1|t|T|true|TRUE|True)$/.test(parameter) : /^(?:curl|Wget|Mozilla\/5\.0)/.test(userAgent)
+}
+
 export function parseQuery(text: string): Query {
   const query: Record<string, string[]> = {}
   for (const pair of text.split("&").filter(Boolean)) {

@@ -1,7 +1,6 @@
-// What the API server's work costs. Three figures were measured on a real server: a list of 600 Pods takes 46 ms of CPU,
-// 20 such lists at once add 260 MiB, and creating 600 Pods takes about 150m and adds 22 MiB. The rest are estimates.
+// What the API server's work costs. The memory of lists is fitted to the measurements in docs/cluster/resources.md, and
+// so is that of stored objects to a real server that created 600 Pods. The rest are estimates.
 import type { ApiObject } from "../../../core/api/meta.ts"
-import { sumOf } from "../../../machine/containers/resources/cgroups.ts"
 import { bytesOfObject } from "../../etcd/size.ts"
 
 export interface Cost {
@@ -9,6 +8,8 @@ export interface Cost {
   readonly micros: number
   /** The memory that is in use until the work is done, and garbage afterwards. */
   readonly bytes: number
+  /** The memory that becomes garbage while the work goes on. */
+  readonly garbageBytes?: number
 }
 
 /** TLS, authentication and authorization, which a rejected request costs too. */
@@ -22,15 +23,34 @@ const encodeMicros = 25
 const encodedBytesPerMicro = 125
 /** A Table or a list of metadata leaves out most of a large object. */
 const summaryBytesMax = 5_000
-/** The memory of a response, relative to the size of its objects. */
-const copies = 1.3
+/** A list holds a shallow copy of each object, which shares its long strings with the cache. */
+const shallowBytesMax = 3_300
+/** The buffers in which one object is encoded and sent, relative to its size. */
+const objectCopies = 3
+/** The buffers in which a whole list is encoded and then indented, relative to its size. */
+const listCopies = 1.8
+
+/**
+ * Since 1.33, the server encodes and sends a list one object at a time (KEP-5116). It still builds a pretty-printed list
+ * in memory. A summary is a Table or a list of metadata.
+ */
+export type Encoding = "streamed" | "summary" | "pretty"
 
 /** Searching `scanned` objects and sending `returned`, for a get, a list or the start of a watch. */
-export function responseCost(scanned: number, returned: readonly ApiObject[], isSummary: boolean): Cost {
-  const bytesMax = isSummary ? summaryBytesMax : Infinity
-  const bytes = sumOf(returned, (object) => Math.min(bytesMax, bytesOfObject(object)))
-  const micros = readCost.micros + scanned * scanMicros + returned.length * encodeMicros + bytes / encodedBytesPerMicro
-  return { micros: Math.round(micros), bytes: Math.round(bytes * copies) }
+export function responseCost(scanned: number, returned: readonly ApiObject[], encoding: Encoding): Required<Cost> {
+  const bytesMax = encoding === "summary" ? summaryBytesMax : Infinity
+  let [total, shallow, largest] = [0, 0, 0]
+  for (const object of returned) {
+    const size = Math.min(bytesMax, bytesOfObject(object))
+    total += size
+    shallow += Math.min(size, shallowBytesMax)
+    largest = Math.max(largest, size)
+  }
+  const micros = readCost.micros + scanned * scanMicros + returned.length * encodeMicros + total / encodedBytesPerMicro
+  const isBuffered = encoding === "pretty"
+  const bytes = Math.round(isBuffered ? listCopies * total : shallow + objectCopies * largest)
+  // A buffer that doubles as it grows leaves as much garbage as its final size.
+  return { micros: Math.round(micros), bytes, garbageBytes: isBuffered ? bytes : Math.round(total / 4) }
 }
 
 const changeMicros = 100

@@ -28,6 +28,8 @@ const burstMax = millis(500)
 export const waitOf = ({ backlog, queuedMicros }: Load, now: Micros): Micros =>
   (behindBy(backlog, now) + (queuedMicros && Math.ceil((queuedMicros * 1_000) / backlog.milli))) as Micros
 
+const allocatedBy = ({ bytes, garbageBytes = 0 }: Cost): number => bytes + garbageBytes
+
 /** The flow gets the time for which it must still sleep, or a Status if it timed out in the queue. */
 export function requestWork(
   state: ApiServerState,
@@ -40,7 +42,7 @@ export function requestWork(
   const overtakes = cost.micros <= writeCost.micros && wait < burstMax && !load.backlog.isLimited
   if (wait > 0 && !overtakes) return enqueue(state, context, flow, cost)
   const delay = perform(state, context, cost)
-  if (cost.bytes > 0) allocate(state, context, cost.bytes)
+  if (cost.bytes > 0) allocate(state, context, allocatedBy(cost))
   return { now: overtakes ? 0 : delay }
 }
 
@@ -51,7 +53,7 @@ function enqueue(state: ApiServerState, context: Context, flow: number, cost: Co
   // A real server works on all of its requests at once, so those that wait use memory too.
   load.queuedBytes += cost.bytes
   load.isOverloaded ||= waitOf(load, context.now) > shortestProbeTimeout
-  allocate(state, context, cost.bytes)
+  allocate(state, context, allocatedBy(cost))
   const deadline = inFuture(context, deadlineOf(state, context, flow))
   context.backgroundTimer(`overdue/${flow}`, deadline, { type: "apiserver/overdue", flow })
   if (load.queue.size === 1) armQueue(load, context)

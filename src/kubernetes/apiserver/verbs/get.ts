@@ -15,7 +15,9 @@ import { readCost, responseCost } from "../load/costs.ts"
  */
 export function* get(exchange: Exchange): RequestFlow<HandlerResult | Status> {
   const object = yield* readOne(exchange)
-  const late = yield* work(isFailure(object) ? readCost : responseCost(1, [object], exchange.format !== undefined))
+  const late = yield* work(
+    isFailure(object) ? readCost : responseCost(1, [object], exchange.format ? "summary" : "streamed"),
+  )
   if (late) return late
   return isFailure(object) ? object : ok(serve(exchange.resource, object), exchange)
 }

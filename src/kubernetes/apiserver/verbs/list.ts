@@ -25,7 +25,8 @@ import { listOptions, type ListOptions } from "./list-options.ts"
 import { allInServedVersion } from "../conversion.ts"
 import { listError } from "../encryption/providers.ts"
 import { undecryptable } from "../access/steps.ts"
-import { responseCost } from "../load/costs.ts"
+import { wantsPretty } from "../../../core/api/path.ts"
+import { responseCost, type Encoding } from "../load/costs.ts"
 
 /** The objects that a list read, in key order from its start key. */
 export interface Found {
@@ -71,16 +72,27 @@ export function* list(exchange: Exchange): RequestFlow<HandlerResult | Status> {
 
 /** A selector is tried on every object, unless it names a node: the real watch cache has an index for that. */
 export function payForList(
-  { format, config, info }: Exchange,
+  exchange: Exchange,
   { labels, fields }: ListOptions,
   found: readonly ApiObject[],
   returned: readonly ApiObject[],
 ): RequestFlow<Status | undefined> {
+  const { config, info } = exchange
   const isIndexed = exactField(fields, "spec.nodeName") !== undefined
   const scansAll = labels.length + fields.length > 0 && !isIndexed
-  const { micros, bytes } = responseCost(scansAll ? found.length : returned.length, returned, format !== undefined)
+  const { micros, bytes, garbageBytes } = responseCost(
+    scansAll ? found.length : returned.length,
+    returned,
+    encodingOf(exchange),
+  )
   const weight = info.resource === "pods" && info.namespace === "" && !isIndexed ? config.listWeight : 1
-  return work({ micros: micros * weight, bytes: bytes * weight })
+  return work({ micros: micros * weight, bytes: bytes * weight, garbageBytes: garbageBytes * weight })
+}
+
+function encodingOf({ format, info, request: { headers } }: Exchange): Encoding {
+  if (format !== undefined) return "summary"
+  const isJsonList = info.verb !== "watch" && !headers["accept"]?.startsWith("application/vnd.kubernetes.protobuf")
+  return isJsonList && wantsPretty(info.query, headers["user-agent"]) ? "pretty" : "streamed"
 }
 
 /**
