@@ -4,6 +4,7 @@ import { binding } from "../../core/api/kinds/core/binding.ts"
 import { apiService } from "../../core/api/kinds/apiregistration/api-service.ts"
 import { componentStatus } from "../../core/api/kinds/core/component-status.ts"
 import type { Verb } from "../../core/api/kind.ts"
+import type { RequestInfo } from "../../core/api/path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { admitConnect, isConnect } from "./admission/dynamic/connect.ts"
 import { isUnavailable } from "./aggregation/unavailable.ts"
@@ -77,8 +78,10 @@ export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<Ha
       : pageNotFound
   if (info.namespace !== "" && !resource.kind.namespaced && info.resource !== "namespaces")
     return resource.kind.defined ? pageNotFound : noSuchResource()
+  if (!resource.kind.defined && !hasRoute(info, resource)) return noSuchResource()
   // A HEAD request is authorized like a GET, but is then rejected with a 405 unless it is for the `proxy` subresource.
-  const routed = request.method === "HEAD" ? methodNotAllowed() : handlerOf(served, resource)
+  const isWrongMethod = request.method === "HEAD" || (info.verb === "watch" && request.method !== "GET")
+  const routed = isWrongMethod ? methodNotAllowed() : handlerOf(served, resource)
   // The `proxy` subresource forwards every method and media type.
   const isProxy = info.subresource === "proxy" && resource.kind.subresources.includes("proxy")
   const handler = isProxy ? proxy : routed
@@ -169,6 +172,21 @@ const namedVerbs: readonly string[] = ["update", "patch"]
 
 /** Verbs that work across all namespaces. */
 const allNamespaceVerbs: readonly string[] = ["list", "watch"]
+
+const objectVerbs: readonly Verb[] = ["get", "update", "patch", "delete"]
+
+/**
+ * Whether some method is served at this path of a built-in kind. The path parser accepts more than that, such as
+ * `/api/v1/proxy/…` of early releases. Such a path is a 404, whereas a wrong method is a 405.
+ */
+function hasRoute({ verb, path, subresource, parts }: RequestInfo, { kind }: Resource): boolean {
+  if (verb === "proxy") return false
+  const isWatchPath = verb === "watch" && /^\/(api|apis\/[^/]+)\/[^/]+\/watch\//.test(path)
+  if (isWatchPath) return kind.verbs.includes("watch") && parts.length <= 2
+  if (subresource !== "")
+    return subresourceOf(kind, subresource) !== undefined && (parts.length === 3 || subresource === "proxy")
+  return parts.length < 2 || objectVerbs.some((each) => kind.verbs.includes(each))
+}
 
 function handlerOf({ info }: ServedArgs, { kind }: Resource): Handler | Status {
   const { verb, subresource, name: object, namespace } = info

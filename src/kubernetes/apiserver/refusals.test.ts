@@ -26,6 +26,22 @@ const none = "404 NotFound the server could not find the requested resource"
 const notAllowed = "405 MethodNotAllowed the server does not allow this method on the requested resource"
 const noPage = "404  404 page not found"
 
+test.each([
+  ["GET", "/api/v1/proxy/namespaces/default/services/web/", none],
+  ["POST", "/api/v1/proxy/namespaces/default/services/web/", none],
+  ["GET", "/api/v1/proxy/nodes", none],
+  ["GET", "/api/v1/namespaces/default/services/web/status/more", none],
+  ["GET", "/api/v1/namespaces/default/pods/web/log/more", none],
+  ["GET", "/api/v1/namespaces/default/bindings/x", none],
+  ["GET", "/api/v1/namespaces/default/bindings", notAllowed],
+  ["GET", "/api/v1/watch/namespaces/default/services/web/status", none],
+  ["GET", "/api/v1/watch/componentstatuses", none],
+  ["POST", "/api/v1/watch/namespaces/default/services", notAllowed],
+  ["DELETE", "/api/v1/watch/namespaces/default/services/web", notAllowed],
+] as const)("%s %s is a 404 if the path has no route, and otherwise a 405", (method, path, expected) => {
+  expect(responsesOf(new ApiWorld(), [[method, path]])).toEqual([expected])
+})
+
 test("unknown paths and methods get the error of the closest handler", () => {
   expect(
     responsesOf(new ApiWorld(), [
