@@ -1,6 +1,6 @@
 // Finds images and containers by the names and IDs that users type.
 import type { LocalContainer } from "../../machine/containers/daemon/records.ts"
-import { internalHost, isLoopbackHost } from "../../machine/containers/images/absent.ts"
+import { internalHost, hasNoRegistry } from "../../machine/containers/images/absent.ts"
 import type { ImageContent } from "../../machine/containers/images/content-types.ts"
 import { imageIdOf } from "../../machine/containers/images/content.ts"
 import { referenceOf } from "../../machine/containers/images/index.ts"
@@ -66,7 +66,7 @@ export function* tagImage(content: ImageContent, tags: readonly Reference[]): Ne
   const names = tags.map(({ full }) => full)
   const id = yield* storeImage(content, names)
   for (const { host, repository } of tags) {
-    const mayGetStandIn = host !== internalHost && !isLoopbackHost(host)
+    const mayGetStandIn = host !== internalHost && !hasNoRegistry(host)
     if (mayGetStandIn && repository !== referenceOf(content.from)?.repository)
       yield* askRegistry({ type: "reserve", repository })
   }

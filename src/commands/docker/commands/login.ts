@@ -3,7 +3,7 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { print, printError } from "../../../machine/command-kit/effects.ts"
 import { dockerHubKey, scopeOfKey } from "../../../machine/containers/registry/credentials.ts"
 import type { LoginResponse } from "../../../machine/containers/registry/protocol.ts"
-import { loopbackError } from "../../../machine/containers/runtime/errors.ts"
+import { noRegistryError } from "../../../machine/containers/runtime/errors.ts"
 import type { FileProblem } from "../../../machine/terminal/effects.ts"
 import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
 import { daemonError, Failure, flag, type Command } from "../cli.ts"
@@ -50,7 +50,7 @@ export const login: Command = {
         `logging into "${host}": invalid username/password`,
       )
     if (response.type !== "accepted")
-      throw daemonError(`Get "${url}": ${response.type === "unreachable" ? response.error : loopbackError(host)}`)
+      throw daemonError(`Get "${url}": ${response.type === "unreachable" ? response.error : noRegistryError(host)}`)
     const file = yield* readConfigFile()
     yield* writeAuths(file, { ...file.auths, [keyOf(host)]: { auth: base64(`${username}:${password}`) } })
     if (tool === "docker")

@@ -13,7 +13,8 @@ import {
 import type { Reference } from "../../../core/api/images/reference.ts"
 import type { PushRefusal, PushRequest, PushResponse } from "../../../machine/containers/registry/protocol.ts"
 import { manifestsMax } from "../../../machine/containers/registry/repositories.ts"
-import { familiarName, loopbackError } from "../../../machine/containers/runtime/errors.ts"
+import { isLoopbackHost } from "../../../machine/containers/images/absent.ts"
+import { familiarName, noRegistryError } from "../../../machine/containers/runtime/errors.ts"
 import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
 import { Failure, flag, type Command, type ToolName } from "../cli.ts"
 import { findImage, hexOf, referenceFrom, shortId, storeImage } from "../names.ts"
@@ -114,12 +115,11 @@ function* sendPush(request: PushRequest, { host, full }: Reference): NetworkRun<
   const response = yield* askRegistry<PushResponse>(request)
   if (response.type === "accepted") return response.existing
   if (response.type === "unreachable") throw unreachableRegistry(full, response.error)
-  throw response.type === "no registry"
-    ? unreachableRegistry(
-        full,
-        `${loopbackError(host)}\nOrrery: a registry on the laptop is not simulated. Push to registry.internal.`,
-      )
-    : new Failure(pushErrors[response.type])
+  if (response.type !== "no registry") throw new Failure(pushErrors[response.type])
+  const advice = isLoopbackHost(host)
+    ? "\nOrrery: a registry on the laptop is not simulated. Push to registry.internal."
+    : ""
+  throw unreachableRegistry(full, noRegistryError(host) + advice)
 }
 
 export function* pushImage(tool: ToolName, content: ImageContent, reference: Reference, say: Say): NetworkRun<void> {

@@ -14,5 +14,8 @@ export const invalidHosts = /^invalid\.|^[^/]*\.invalid\//
 /** The registry for the learner's own images. It has only what was pushed or declared. */
 export const internalHost = "registry.internal"
 
-/** Whether a registry's host is the machine that pulls. No registry listens there. */
+/** Whether a registry's host is the machine that pulls. */
 export const isLoopbackHost = (host: string): boolean => /^(localhost|127(\.\d+){3})(:\d+)?$/.test(host)
+
+/** Nothing listens on the machine that pulls, and a single word, such as "SomeUser" in "SomeUser/shop", has no address. */
+export const hasNoRegistry = (host: string): boolean => isLoopbackHost(host) || !/[.:]/.test(host)

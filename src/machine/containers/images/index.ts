@@ -1,5 +1,5 @@
 import { memoised } from "../../../core/base/memo.ts"
-import { absent, internalHost, invalidHosts, isLoopbackHost, windows } from "./absent.ts"
+import { absent, internalHost, invalidHosts, hasNoRegistry, windows } from "./absent.ts"
 import { images } from "./catalogue.ts"
 import type { DeclaredImage } from "./declared.ts"
 import { asInFirstRelease, existedInFirstRelease, hadTag } from "./first-release.ts"
@@ -115,7 +115,7 @@ function described(reference: Reference, firstRelease: boolean): Found | undefin
 
 function undescribed({ host, repository }: Reference, firstRelease: boolean): Found {
   if (host === internalHost) return { type: "no tag" }
-  if (isLoopbackHost(host)) return { type: "no registry" }
+  if (hasNoRegistry(host)) return { type: "no registry" }
   if (windows.test(repository)) return { type: "no platform" }
   const isUnknownOfficial = repository.startsWith("docker.io/library/") && (firstRelease || !(repository in usualPorts))
   if (

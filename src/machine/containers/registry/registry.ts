@@ -4,7 +4,7 @@ import { millis, type Micros } from "../../../core/base/time.ts"
 import { listen, receive, respond, type Handle } from "../../net/rpc.ts"
 import { noSockets, type Sockets } from "../../net/sockets.ts"
 import type { Context, Program } from "../../../core/sim/types.ts"
-import { isLoopbackHost } from "../images/absent.ts"
+import { hasNoRegistry } from "../images/absent.ts"
 import type { DeclaredImage } from "../images/declared.ts"
 import { parseReference } from "../../../core/api/images/reference.ts"
 import { logIn } from "./accounts.ts"
@@ -108,7 +108,7 @@ function answer(
       if (withheld.includes(fullName(request.reference))) return { type: "no tag" }
       return manifestFor(data, request.reference, request.credentials ?? [], firstRelease)
     case "login":
-      if (isLoopbackHost(request.host)) return { type: "no registry" }
+      if (hasNoRegistry(request.host)) return { type: "no registry" }
       return { type: logIn(data, request.host, request.credentials) ? "accepted" : "bad credentials" }
     case "reserve":
       reserve(disk, request.repository)

@@ -1,7 +1,7 @@
 // The images that were pushed, on the registry's disk. A manifest never changes; a tag points to one of them.
 import { prefixEnd } from "../../../core/base/table.ts"
 import type { Disk, ReadableDisk } from "../../../core/sim/types.ts"
-import { isLoopbackHost } from "../images/absent.ts"
+import { hasNoRegistry } from "../images/absent.ts"
 import type { ImageContent } from "../images/content-types.ts"
 import { baseLayerDigest, downloadBytes, layersOf, manifestDigestOf, unsimulatedProgramOf } from "../images/content.ts"
 import { findImage, referenceOf } from "../images/index.ts"
@@ -82,7 +82,7 @@ export function push(data: RegistryData, { type, reference: name, content, crede
   const { disk } = data
   const reference = referenceOf(name)
   if (!reference) return { type: "denied" }
-  if (isLoopbackHost(reference.host)) return { type: "no registry" }
+  if (hasNoRegistry(reference.host)) return { type: "no registry" }
   const refusal = whyNotPush(data, reference, credentials)
   if (refusal) return { type: refusal }
   const digest = manifestDigestOf(content)

@@ -1,6 +1,7 @@
 // Each runtime's own error messages for the same failures.
 import type { RuntimeName } from "../../config/runtimes.ts"
 import { parseReference } from "../../../core/api/images/reference.ts"
+import { isLoopbackHost } from "../images/absent.ts"
 import type { PullRefusal, Unauthorized } from "../registry/protocol.ts"
 import { mebibyte } from "../resources/resting.ts"
 
@@ -94,13 +95,15 @@ function partsOf(full: string): Pulled {
   return { full, repository, version: digest || tag, server, path: repository.slice(host.length) }
 }
 
-/** The error of a connection to a registry on the machine itself. */
-export const loopbackError = (host: string): string =>
-  `dial tcp 127.0.0.1:${host.split(":")[1] ?? 443}: connect: connection refused`
+/** The error of a connection to a host that has no registry. */
+export const noRegistryError = (host: string): string =>
+  isLoopbackHost(host)
+    ? `dial tcp 127.0.0.1:${host.split(":")[1] ?? 443}: connect: connection refused`
+    : `dial tcp: lookup ${host}: no such host`
 
 export function missingImageError(runtime: RuntimeName, full: string, what: PullRefusal): string {
   const image = partsOf(full)
-  if (what === "no registry") return errors[runtime].unreachable(image, loopbackError(image.server))
+  if (what === "no registry") return errors[runtime].unreachable(image, noRegistryError(image.server))
   return what === "no credentials" || what === "bad credentials"
     ? errors[runtime].unauthorized(image, what)
     : errors[runtime].missing(image, what)
