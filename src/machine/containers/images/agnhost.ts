@@ -20,7 +20,7 @@ const liveness: Starter = (process) =>
   serves(process, [8080], { termCode, otherwise: "ok", failsAfterMicros: seconds(10) })
 
 const testWebserver: Starter = (process) =>
-  serves(process, [flagsOf("test-webserver", process).int("port", 80)], { termCode, root: "/", listsDirectories: true })
+  serves(process, [flagsOf("test-webserver", process).int("port", 80)], { termCode, root: "/", fileServer: "go" })
 
 const serveHostname: Starter = (process) => {
   const flags = flagsOf("serve-hostname", process)

@@ -25,7 +25,7 @@ function httpServer(process: ProcessConfig, args: readonly string[]): ReturnType
   return serves(process, [port], {
     root: options.value("d") ?? process.directory,
     isLoopbackOnly: isLoopbackList(address),
-    listsDirectories: true,
+    fileServer: "python",
     access: "common",
     greeting: `${options.notice}Serving HTTP on ${address} port ${port} (http://${address}:${port}/) ...\n`,
     taken: "OSError: [Errno 98] Address already in use\n",
@@ -220,12 +220,14 @@ const descriptions: readonly Description[] = [
     cmd: ["php", "-a"],
     env: (version) => ({ PHP_VERSION: version }),
     tools: ["curl", "a2enmod", "docker-php-ext-configure", "docker-php-ext-enable", "docker-php-ext-install", "pecl"],
+    owners: { "/var/www/html": ownedBy(33, 0o1777) },
     commandByVariant: { apache: ["apache2-foreground"], fpm: ["php-fpm"] },
     programs: {
       php: interpreter,
       "apache2-foreground": (process) =>
         serves(process, [80], {
           root: "/var/www/html",
+          fileServer: "php",
           access: "combined",
           greeting: `${ignoredOptions(process)}Orrery: running PHP is not simulated\n`,
         }),

@@ -17,6 +17,7 @@ const httpdNotice = (argv: readonly string[]): string =>
 const startHttpd: Starter = (process) =>
   serves(process, [80], {
     root: htdocs,
+    fileServer: "httpd",
     worker: { user: "www-data", group: "www-data" },
     needs: [apachePidFile("/usr/local/apache2/logs/httpd.pid")],
     access: "common",
@@ -65,6 +66,7 @@ const descriptions: readonly Description[] = [
       "catalina.sh": (process) =>
         serves(process, [8080], {
           root: "/usr/local/tomcat/webapps/ROOT",
+          fileServer: "tomcat",
           termCode: 143,
           greeting:
             ignoredOptions(process) +

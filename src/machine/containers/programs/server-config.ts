@@ -3,6 +3,7 @@ import type { WorkerAccount } from "../security.ts"
 import type { ProcessConfig } from "./contract.ts"
 import type { HandlerName } from "./servers/index.ts"
 import type { NeededFile } from "./servers/needed-files.ts"
+import type { FileServerName } from "./servers/static-files.ts"
 
 /** The configuration of a simulated server. */
 export type ServerConfig = ProcessConfig & {
@@ -16,12 +17,12 @@ export type ServerConfig = ProcessConfig & {
     readonly anyPort?: boolean
     /** Whether it listens on 127.0.0.1, and so refuses connections from outside its Pod. */
     readonly isLoopbackOnly?: boolean
-    /** Whether a directory without an index.html is listed. */
-    readonly listsDirectories?: boolean
     /** Whether it keeps running after SIGTERM. */
     readonly ignoresTerm?: boolean
     /** Its document root, if any. */
     readonly root?: string
+    /** The server whose listings, redirects and error pages the document root gets. Without it, only files are served. */
+    readonly fileServer?: FileServerName
     /** The account that reads the document root, if the server starts as root. A file that it may not read is a 403. */
     readonly worker?: WorkerAccount
     /** The page for any path that matches neither a fixed page nor a file. Without it, such paths return 404. */

@@ -1,4 +1,4 @@
-import { hostHeaderOf } from "../../net/web.ts"
+import { hostHeaderOf, type WebRequest, type WebResponse } from "../../net/web.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { sourcePortOf } from "../../net/host-network.ts"
 import type { Context, Program } from "../../../core/sim/types.ts"
@@ -26,6 +26,8 @@ import { handlerOf } from "./servers/index.ts"
 import { createNeededFiles } from "./servers/needed-files.ts"
 import { acceptsHtml } from "./servers/sample-page.ts"
 import { newHandlerState, ServerProcess, type HandlerState } from "./servers/process.ts"
+import { serveFile, type DocumentRoot } from "./servers/static-files.ts"
+import { normalizePath } from "../files/filesystem.ts"
 import { compute } from "./usage.ts"
 import { competesForCpu, finishAt, type LightServer } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
@@ -146,13 +148,14 @@ function onRequest(state: ServerState, context: Context, request: ProcessRequest
   state.answers++
   const forBrowser = acceptsHtml(request) ? config.server.forBrowsers : undefined
   const path = request.path.replace(/[?#].*$/, "")
-  const page: Page = forBrowser === undefined ? pageAt(config, context, path) : [200, forBrowser]
+  const page = forBrowser === undefined ? pageAt(config, context, request, path) : http(200, forBrowser)
   const failing = context.now >= startedAt + (config.server.failsAfterMicros ?? Infinity)
-  const [status, body] = state.failing
-    ? [503, "503 Service Unavailable\n"]
+  const response = state.failing
+    ? http(503, "503 Service Unavailable\n")
     : failing
-      ? [500, `error: ${(context.now - startedAt) / 1_000_000}`]
+      ? http(500, `error: ${(context.now - startedAt) / 1_000_000}`)
       : page
+  const { status, body } = response
   const uptime = (context.now - startedAt) / 1_000_000
   if (config.server.access === "bootcamp")
     writeOutput(
@@ -175,7 +178,7 @@ function onRequest(state: ServerState, context: Context, request: ProcessRequest
         body.length,
       ),
     )
-  respond(state, context, request, { type: "http", status, body })
+  respond(state, context, request, response)
 }
 
 function respond(state: ServerState, context: Context, request: ProcessRequest, result: Outcome["result"]): void {
@@ -191,26 +194,27 @@ function respond(state: ServerState, context: Context, request: ProcessRequest, 
   context.timer(`answer/${state.answers}`, (state.busyUntil + ioWait) as Micros, worked)
 }
 
-type Page = readonly [status: number, body: string]
-
-function pageAt(config: ServerConfig, context: Context, path: string): Page {
-  const { pages, root, worker, listsDirectories, otherwise, otherwiseStatus = 200 } = config.server
-  const fallback: Page = otherwise === undefined ? [404, "404 page not found\n"] : [otherwiseStatus, otherwise]
+function pageAt(config: ServerConfig, context: Context, request: WebRequest, path: string): WebResponse {
+  const { pages, root, fileServer, otherwise, otherwiseStatus = 200 } = config.server
   const own = pages?.[path]
-  if (own !== undefined) return [200, own]
-  if (root === undefined) return fallback
-  const file = `${root}${path.endsWith("/") ? `${path}index.html` : path}`
-  const text = fileOf(context, worker ? asWorker(config, worker) : config, file)
-  if (text !== undefined) return [200, text]
-  if (worker && filesOf(context, config).size(file) !== undefined) return [403, "403 Forbidden\n"]
-  const links = listsDirectories ? listing(config, context, root + path) : undefined
-  return links === undefined ? fallback : [200, links]
+  if (own !== undefined) return http(200, own)
+  const documents = root === undefined ? undefined : documentRoot(config, context, root)
+  if (documents && fileServer) return serveFile(fileServer, documents, request)
+  const text = documents?.read(path.endsWith("/") ? `${path}index.html` : path)
+  if (text !== undefined) return http(200, text)
+  return otherwise === undefined ? http(404, "404 page not found\n") : http(otherwiseStatus, otherwise)
 }
 
-function listing(config: ServerConfig, context: Context, directory: string): string | undefined {
-  const files = filesOf(context, config)
-  const links = files.list(directory).map((name) => `<a href="${name}">${name}</a>\n`)
-  return files.isDirectory(directory) ? `<pre>\n${links.join("")}</pre>\n` : undefined
+function documentRoot(config: ServerConfig, context: Context, root: string): DocumentRoot {
+  const { worker } = config.server
+  // As in the real servers, ".." cannot lead above the root.
+  const at = (path: string): string => root + normalizePath(path)
+  return {
+    read: (path) => fileOf(context, worker ? asWorker(config, worker) : config, at(path)),
+    isForbidden: (path) => worker !== undefined && filesOf(context, config).size(at(path)) !== undefined,
+    isDirectory: (path) => filesOf(context, config).isDirectory(at(path)),
+    list: (path) => filesOf(context, config).list(at(path)),
+  }
 }
 
 /** A line of http-echo's access log. The request's duration is a constant. */
@@ -228,10 +232,10 @@ function httpEchoLine(
 /** An access log line in the real servers' format. */
 function accessLine(
   format: "combined" | "common",
-  { path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,
+  { method = "GET", path, agent, client }: Extract<ProcessRequest, { type: "container/get" }>,
   status: number,
   bytes: number,
 ): string {
-  const common = `${client} - - [${stamps.access}] "GET ${path} HTTP/1.1" ${status} ${bytes}`
+  const common = `${client} - - [${stamps.access}] "${method} ${path} HTTP/1.1" ${status} ${bytes}`
   return format === "common" ? `${common}\n` : `${common} "-" "${agent}" "-"\n`
 }
