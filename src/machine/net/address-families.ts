@@ -1,6 +1,6 @@
 // Whether a lookup asks for IPv6 addresses too. The cluster has none, but the queries cost time and load its DNS.
 import type { Context } from "../../core/sim/types.ts"
-import { isMusl, type ResolverConfig } from "./resolver.ts"
+import type { ResolverConfig } from "./resolver.ts"
 
 /** When the AAAA query for a name is sent, relative to its A query. */
 export type AaaaQuery = "never" | "parallel" | "afterwards"
@@ -9,6 +9,6 @@ export type AaaaQuery = "never" | "parallel" | "afterwards"
 export const asksForAaaa = ({ machines, host }: Context): boolean =>
   machines[host - 1]?.spec.facts["asksForAaaa"] === true
 
-/** What `getaddrinfo` does on the system with this /etc/os-release. musl ignores the options that change it. */
-export const aaaaQueryOf = ({ aaaa }: ResolverConfig, osRelease: string): AaaaQuery =>
-  aaaa === undefined || isMusl(osRelease) ? "parallel" : aaaa
+/** What `getaddrinfo` does. musl ignores the options that change it. */
+export const aaaaQueryOf = ({ aaaa }: ResolverConfig, isMusl: boolean): AaaaQuery =>
+  aaaa === undefined || isMusl ? "parallel" : aaaa

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { candidatesOf, inHosts, parseResolvConf } from "./resolver.ts"
+import { candidatesOf, inHosts, parseResolvConf, roundsOf } from "./resolver.ts"
 
 const pods = parseResolvConf(
   "search default.svc.cluster.local svc.cluster.local cluster.local\nnameserver 10.96.0.10\noptions ndots:5\n",
@@ -28,6 +28,13 @@ it("tries the search list first unless the name has at least ndots dots", () => 
   ])
   expect(candidatesOf("a.b.c.d.e.f", pods)[0]).toBe("a.b.c.d.e.f")
   expect(candidatesOf("web.", pods)).toEqual(["web"])
+})
+
+it("waits for each server in turn with glibc, and for all at once with musl", () => {
+  const glibc = roundsOf(["a", "b"], pods, false)
+  expect(glibc).toEqual(["a", "b", "a", "b"].map((server) => ({ servers: [server], waitMicros: 5_000_000 })))
+  const musl = roundsOf(["a", "b"], { ...pods, timeoutSeconds: 2, attempts: 4 }, true)
+  expect(musl).toEqual(Array.from({ length: 4 }, () => ({ servers: ["a", "b"], waitMicros: 500_000 })))
 })
 
 it("finds a name in /etc/hosts", () => {

@@ -1,6 +1,7 @@
 import { parseAddress } from "../../core/base/cidr.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { memoised } from "../../core/base/memo.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
 
 /** The cluster DNS Service's address and domain: the kubelet's --cluster-dns and --cluster-domain. */
 export const clusterDns = Object.freeze({ address: "10.96.0.10", domain: "cluster.local" })
@@ -19,7 +20,7 @@ export interface ResolverConfig {
 }
 
 /** By default, Linux queries each server twice, with a five-second timeout. */
-export const attempts = 2
+const attempts = 2
 export const timeoutSeconds = 5
 const serversMax = 3
 const ndotsMax = 15
@@ -46,18 +47,44 @@ export const parseResolvConf = memoised((text): ResolverConfig => {
   }
 })
 
-/** The names to query in order until one resolves. An IPv4 address gives its reverse-lookup name. */
-export function candidatesOf(name: string, { search, ndots }: ResolverConfig): readonly string[] {
+/**
+ * The names to query in order until one resolves. An IPv4 address gives its reverse-lookup name. musl never tries the
+ * search domains for a name with at least `ndots` dots.
+ */
+export function candidatesOf(name: string, { search, ndots }: ResolverConfig, isMusl = false): readonly string[] {
   if (parseAddress(name)?.family === 4) return [`${name.split(".").toReversed().join(".")}.in-addr.arpa`]
   if (name.endsWith(".")) return [name.slice(0, -1)]
   const searched = search.map((domain) => `${name}.${domain}`)
-  return name.split(".").length - 1 >= ndots ? [name, ...searched] : [...searched, name]
+  if (name.split(".").length - 1 < ndots) return [...searched, name]
+  return isMusl ? [name] : [name, ...searched]
+}
+
+/** One sending of a query, and how long the resolver then waits. */
+export interface QueryRound {
+  readonly servers: readonly string[]
+  readonly waitMicros: Micros
 }
 
 /**
- * Whether the C library is musl, as on Alpine. It never tries the search domains for a name with at least `ndots` dots.
+ * The rounds of a query that gets no answer. glibc asks one server at a time, and gives each the whole timeout. musl
+ * asks all servers at once, and divides the timeout among the attempts (res_msend.c). With the defaults and two
+ * servers, glibc sends at 0, 5, 10 and 15 seconds and fails at 20. musl sends at 0 and 2.5 seconds and fails at 5.
  */
-export const isMusl = (osRelease: string): boolean => /^ID=alpine$/m.test(osRelease)
+export function roundsOf(servers: readonly string[], config: ResolverConfig, isMusl: boolean): readonly QueryRound[] {
+  const count = config.attempts ?? attempts
+  const timeout = seconds(config.timeoutSeconds ?? timeoutSeconds)
+  const attempt: readonly QueryRound[] = isMusl
+    ? [{ servers, waitMicros: Math.floor(timeout / count) as Micros }]
+    : servers.map((server) => ({ servers: [server], waitMicros: timeout }))
+  return Array.from({ length: count }, () => attempt).flat()
+}
+
+/**
+ * Whether musl stops waiting at this response. It ignores a server's errors, as it does ICMP errors. The real one also
+ * repeats the query at once after a SERVFAIL. For a public name, that code means here that the name is not simulated.
+ */
+export const muslAccepts = ({ code, name }: DnsResponse): boolean =>
+  code === "NOERROR" || code === "NXDOMAIN" || (code === "SERVFAIL" && isPublicName(name))
 
 interface HostsEntry {
   readonly address: string

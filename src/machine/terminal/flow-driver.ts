@@ -161,6 +161,8 @@ function perform(
       return { now: null }
     case "asks for AAAA":
       return { now: asksForAaaa(terminal.context) }
+    case "has musl":
+      return { now: false }
     case "operation":
       return { now: terminal.machine.perform?.(terminal.context, request.operation, request.args) ?? null }
     case "environment":

@@ -58,7 +58,7 @@ function deliver(state: Webhooks, context: Context, name: string, delivery: Deli
   if (parseAddress(name)) return post(context, id, name, delivery)
   state.resolving.set(id, delivery)
   const server = clusterDns.address
-  sendNetworkRequest(context, timerOf(id), id, { type: "question", server, name, record: "A", withinMicros })
+  sendNetworkRequest(context, timerOf(id), id, { type: "question", servers: [server], name, record: "A", withinMicros })
 }
 
 const post = (context: Context, id: number, address: string, delivery: Delivery): void =>

@@ -23,6 +23,8 @@ export interface Call {
   readonly port: number
   readonly request?: WebRequest | ProtocolRequest | TextDatagram | { readonly type: "container/connect" }
   readonly limitMicros?: number
+  /** Set by programs in Go, whose resolver behaves like glibc's in any image. */
+  readonly ownResolver?: true
 }
 
 export const isLoopbackName = (host: string): boolean => host === "localhost" || host.startsWith("127.")

@@ -35,6 +35,7 @@ import { clientOf, loopback, portOf, type Incoming } from "./servers/handler.ts"
 import { closeStream, onReply, performOnStream } from "./api-clients/streams.ts"
 import type { ProcessConfig } from "./contract.ts"
 import type { Clients, ContainerHost } from "./process-table.ts"
+import { hasMusl } from "./userland.ts"
 import { testIssuerDiscovery } from "./api-clients/issuer-discovery.ts"
 import { containerClock } from "../impairments.ts"
 import { bashConnect, busyboxNc, openBsdNc } from "../../terminal/network/nc.ts"
@@ -182,6 +183,8 @@ function perform(
     }
     case "asks for AAAA":
       return { now: asksForAaaa(context) }
+    case "has musl":
+      return { now: hasMusl(config) }
     case "instant":
       return { now: containerClock(context, config.container) }
     case "folder":
@@ -210,7 +213,8 @@ function perform(
     case "datagram":
     case "echo":
     case "question": {
-      const count = known.count + 1
+      // Each result has advanced the count once, so that its duplicates are ignored.
+      const count = request.type === "question" && request.continues ? known.count - 1 : known.count + 1
       clients.calls.set(flow, Object.freeze({ ...known, count }))
       // In clusters that keep the first release's behaviour, a ping leaves from the node's address, as their stored
       // recordings expect, unless a network fault between Pods is in force.

@@ -1,19 +1,19 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import { seconds, type Micros } from "../../../core/base/time.ts"
+import { plus, seconds, type Micros } from "../../../core/base/time.ts"
 import { aaaaQueryOf, asksForAaaa, type AaaaQuery } from "../../net/address-families.ts"
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram, isTextPayload } from "../../net/datagram.ts"
 import { exchange, exchangeOnConnection, retryOpen, type OpenConnection, type PortPayload } from "../../net/exchange.ts"
 import {
-  attempts,
   candidatesOf,
   hasRecords,
   inHosts,
   isDnsResponse,
   parseResolvConf,
-  isMusl,
-  timeoutSeconds,
+  muslAccepts,
+  roundsOf,
+  type QueryRound,
   type ResolverConfig,
   type DnsResponse,
   type DnsQuery,
@@ -30,22 +30,25 @@ import {
   type CommandOutput,
   type RequestSpec,
 } from "./request-results.ts"
+import { hasMusl } from "./userland.ts"
 
 /** A command's network request in progress. Frozen. */
 export interface Request extends RequestProgress {
   readonly startedAt: Micros
   /** The names still to query, starting with the current one. Empty once the address is known. */
   readonly candidates: readonly string[]
-  /** `tries` is the number of DNS queries sent for the current name. `question` is the ID of the latest query. */
+  /** `tries` is the number of rounds begun for the current name. `question` is the ID of the latest query. */
   readonly tries: number
   readonly question: number
   readonly aaaa?: AaaaQuery
+  readonly isMusl?: boolean
   /** The answer to the A query, while an AAAA query that followed it is open. */
   readonly firstAnswer?: DnsResponse | undefined
 }
 
 /** The process settings that a request needs: the source address, and the files that configure the resolver. */
-export type RequestSource = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files">
+export type RequestSource = Pick<ProcessConfig, "container" | "address" | "env" | "mounts" | "files"> &
+  Partial<Pick<ProcessConfig, "image" | "system">>
 
 /** Linux gives up on a connection attempt after about two minutes. */
 const connectMicros = seconds(130)
@@ -97,19 +100,16 @@ export function beginRequest(
   if ("limitMicros" in spec && spec.limitMicros !== undefined)
     armTimeout(context, process, request.question, spec.limitMicros)
   if (known !== undefined) return connect(context, config, process, request)
-  const files = filesOf(context, config)
-  const names = candidatesOf(spec.host, resolverOf(files))
-  const isOnlyName = spec.type === "call" && names[0] === spec.host && isMusl(files.read("/etc/os-release") ?? "")
-  const candidates = isOnlyName ? [spec.host] : names
-  return queryDns(context, config, process, { ...request, candidates, aaaa: aaaaQueryFor(context, files, spec) })
+  const resolver = resolverOf(filesOf(context, config))
+  const isMusl = usesLibc(spec) && hasMusl(config)
+  const candidates = candidatesOf(spec.host, resolver, isMusl)
+  const wantsOneType = spec.type === "resolve" && (spec.record !== undefined || parseAddress(spec.host) !== undefined)
+  const aaaa = wantsOneType || !asksForAaaa(context) ? "never" : aaaaQueryOf(resolver, isMusl)
+  return queryDns(context, config, process, { ...request, candidates, aaaa, isMusl })
 }
 
-function aaaaQueryFor(context: Context, files: FileSystem, spec: RequestSpec): AaaaQuery {
-  const wantsOneType = spec.type === "resolve" && (spec.record !== undefined || parseAddress(spec.host) !== undefined)
-  if (wantsOneType || !asksForAaaa(context)) return "never"
-  const resolver = resolverOf(files)
-  return resolver.aaaa ? aaaaQueryOf(resolver, files.read("/etc/os-release") ?? "") : "parallel"
-}
+const usesLibc = (spec: RequestSpec): boolean =>
+  spec.type === "call" ? !spec.ownResolver : spec.type === "resolve" && !spec.record && !spec.server
 
 /** Starts a call on a connection that is already open to the address `spec.host`. */
 export function beginOnConnection(
@@ -150,18 +150,15 @@ const armTimeout = (context: Context, process: number, question: number, micros:
 
 const resolverOf = (files: FileSystem): ResolverConfig => parseResolvConf(files.read("/etc/resolv.conf") ?? "")
 
-/** The name servers to query, in turn. */
-function serversOf({ spec }: Request, files: FileSystem): readonly string[] {
-  if (spec.type === "resolve" && spec.server) return [spec.server]
-  const { servers } = resolverOf(files)
-  return servers.length > 0 ? servers : ["127.0.0.1"]
+function roundsFor({ spec, isMusl = false }: Request, files: FileSystem): readonly QueryRound[] {
+  const resolver = resolverOf(files)
+  const servers = spec.type === "resolve" && spec.server ? [spec.server] : resolver.servers
+  return roundsOf(servers.length > 0 ? servers : ["127.0.0.1"], resolver, isMusl)
 }
 
 /** The name server that was queried last. */
-function serverOf(request: Request, files: FileSystem): string {
-  const servers = serversOf(request, files)
-  return servers[Math.max(0, request.tries - 1) % servers.length] ?? ""
-}
+const serverOf = (request: Request, files: FileSystem): string =>
+  roundsFor(request, files)[Math.max(0, request.tries - 1)]?.servers[0] ?? ""
 
 function questionOf({ spec, question: id, aaaa, firstAnswer }: Request, name: string): DnsQuery {
   if (spec.type === "resolve" && spec.record === "SRV") return { id, name, type: "SRV" }
@@ -170,22 +167,20 @@ function questionOf({ spec, question: id, aaaa, firstAnswer }: Request, name: st
   return aaaa === "parallel" ? { id, name, type: "A", withAaaa: true } : { id, name, type: "A" }
 }
 
-/** Queries the next name server for the current candidate name. */
+/** Begins the next round of queries for the current candidate name, or gives up after the last. */
 function queryDns(context: Context, config: RequestSource, process: number, request: Request): Request | CommandOutput {
   const [name] = request.candidates
-  if (name === undefined) return ended(context, request, { type: "unresolved", server: undefined })
-  const queried = deepFreeze({ ...request, tries: request.tries + 1, question: request.question + 1 })
-  const files = filesOf(context, config)
-  sendDatagram(context, serverOf(queried, files), 53, Object.freeze(questionOf(queried, name)), config.address)
-  context.timer(
-    `dns/${process}`,
-    (context.now + seconds(resolverOf(files).timeoutSeconds ?? timeoutSeconds)) as Micros,
-    {
-      type: "request/dns",
-      process,
-      question: queried.question,
-    },
-  )
+  const round = roundsFor(request, filesOf(context, config))[request.tries]
+  if (name === undefined || !round) {
+    cancelRequestTimers(context, process)
+    return ended(context, request, { type: "unresolved", server: undefined })
+  }
+  // musl repeats a query with the same ID, so a late response to an earlier round still counts.
+  const question = request.isMusl && request.tries > 0 ? request.question : request.question + 1
+  const queried = deepFreeze({ ...request, tries: request.tries + 1, question })
+  const query = Object.freeze(questionOf(queried, name))
+  for (const server of round.servers) sendDatagram(context, server, 53, query, config.address)
+  context.timer(`dns/${process}`, plus(context.now, round.waitMicros), { type: "request/dns", process, question })
   return queried
 }
 
@@ -215,7 +210,7 @@ export function onRequestEvent(
     return ended(context, request, { type: "got", result: { type: "said", text: body.payload.text } })
   }
   if (isDatagramRefused(body))
-    return (body.payload as { readonly id: number }).id === request.question
+    return !request.isMusl && (body.payload as { readonly id: number }).id === request.question
       ? onDnsTimeout(context, config, process, request)
       : request
   if (isDatagram(body)) noteFlow(context, body.flow, "over")
@@ -237,7 +232,7 @@ export function cancelRequestTimers(context: Context, process: number): void {
   context.cancel(`request/${process}`)
 }
 
-/** Retries after a DNS query has timed out or been refused, and gives up after all attempts, as musl and glibc do. */
+/** Handles a DNS query that has timed out or been refused. */
 function onDnsTimeout(
   context: Context,
   config: RequestSource,
@@ -246,11 +241,7 @@ function onDnsTimeout(
 ): Request | CommandOutput {
   // glibc makes do with the one answer that it has.
   if (request.firstAnswer) return onDnsResponse(context, config, process, request, request.firstAnswer)
-  const files = filesOf(context, config)
-  if (request.tries < (resolverOf(files).attempts ?? attempts) * serversOf(request, files).length)
-    return queryDns(context, config, process, request)
-  cancelRequestTimers(context, process)
-  return ended(context, request, { type: "unresolved", server: undefined })
+  return queryDns(context, config, process, request)
 }
 
 function onDnsResponse(
@@ -260,7 +251,9 @@ function onDnsResponse(
   request: Request,
   answer: DnsResponse,
 ): Request | CommandOutput {
-  const { aaaa, firstAnswer, tries } = request
+  const { aaaa, firstAnswer, tries, candidates, isMusl } = request
+  // Several servers may answer one query.
+  if (isMusl && (candidates.length === 0 || !muslAccepts(answer))) return request
   if (aaaa !== "afterwards") return onNameAnswered(context, config, process, request, answer)
   if (firstAnswer) return onNameAnswered(context, config, process, { ...request, firstAnswer: undefined }, firstAnswer)
   // The second query is part of the same try, so it goes to the same server.

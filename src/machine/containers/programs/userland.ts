@@ -18,6 +18,10 @@ export const hasProcps = ({ system, extra }: Userland): boolean => system === "u
 
 export const hasBusyBox = ({ system = "busybox" }: Userland): boolean => system === "busybox" || system === "alpine"
 
+/** Whether the C library is musl. The tag tells it for `busybox:musl`, and for an image whose system is unknown. */
+export const hasMusl = ({ system, image = "" }: Userland & { readonly image?: string }): boolean =>
+  system === "alpine" || /(^|\/)alpine([:@]|$)|:[^/]*(alpine|musl)[^/]*$/.test(image)
+
 /** "old" is BusyBox before 1.29, whose nslookup is a different program. Undefined without BusyBox. */
 export function busyBoxRelease({ system, image }: Userland & { readonly image: string }): "old" | "new" | undefined {
   if (system !== "busybox" && system !== "alpine") return undefined

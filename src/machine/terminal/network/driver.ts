@@ -14,7 +14,7 @@ import type { NetworkEffect } from "./effects.ts"
 
 type Sent = Exclude<
   NetworkEffect,
-  { readonly type: "activate ssh" | "asks for AAAA" | "rpc" | "operation" | "input" | "environment" }
+  { readonly type: "activate ssh" | "asks for AAAA" | "has musl" | "rpc" | "operation" | "input" | "environment" }
 >
 
 interface Late {
@@ -86,7 +86,7 @@ export function sendNetworkRequest(
       type: isReverse ? "PTR" : request.record,
       ...(request.withAaaa && { withAaaa: true }),
     }
-    sendDatagram(context, request.server, 53, Object.freeze(question), podAddress)
+    for (const server of request.servers) sendDatagram(context, server, 53, Object.freeze(question), podAddress)
   }
 }
 

@@ -1,19 +1,18 @@
 import { parseAddress } from "../../../core/base/cidr.ts"
-import { seconds, type Micros } from "../../../core/base/time.ts"
-import { aaaaQueryOf, type AaaaQuery } from "../../net/address-families.ts"
+import type { Micros } from "../../../core/base/time.ts"
+import { aaaaQueryOf } from "../../net/address-families.ts"
 import type { LocalPayload } from "../../net/local.ts"
 import {
-  attempts,
   candidatesOf,
   hasRecords,
   inHosts,
   parseResolvConf,
-  isMusl,
-  timeoutSeconds,
+  muslAccepts,
+  roundsOf,
+  type QueryRound,
   type DnsResponse,
   type DnsQuery,
   type RecordType,
-  type ResolverConfig,
 } from "../../net/resolver.ts"
 import type { NetError } from "../../net/sockets.ts"
 import type { TlsHello, TlsReply, WebRequest, WebResponse } from "../../net/web.ts"
@@ -53,10 +52,12 @@ export type NetworkEffect =
       readonly text: string
       readonly withinMicros: Micros
     }
-  /** Sends a DNS query. The result is the {@link DnsResponse}, or why there is none. */
+  /** Sends a DNS query to each server. The result is the first {@link DnsResponse}, or why there is none. */
   | {
       readonly type: "question"
-      readonly server: string
+      readonly servers: readonly string[]
+      /** Set if it keeps the ID of the previous query, so that a late response to that one counts. */
+      readonly continues?: boolean
       readonly name: string
       readonly record: RecordType
       readonly withAaaa?: boolean
@@ -64,6 +65,8 @@ export type NetworkEffect =
     }
   /** The result is whether this machine's lookups ask for AAAA records too. */
   | { readonly type: "asks for AAAA" }
+  /** The result is true if the program's C library is musl. */
+  | { readonly type: "has musl" }
   /** Calls the process that listens on one of the machine's Unix sockets. Without a response, the result is "late". */
   | {
       readonly type: "local"
@@ -123,43 +126,56 @@ export function* includesAaaa(host: string): NetworkRun<boolean> {
   return !parseAddress(host) && !/\.arpa\.?$/.test(host) && (yield { type: "asks for AAAA" }) === true
 }
 
-function* aaaaQueryFor(host: string, config: ResolverConfig, options: LookupOptions): NetworkRun<AaaaQuery> {
-  if (options.record || !(yield* includesAaaa(host))) return "never"
-  return options.usesLibc && config.aaaa ? aaaaQueryOf(config, text(yield* readFile("/etc/os-release"))) : "parallel"
-}
-
 /** Resolves a name according to the machine's /etc/resolv.conf, or with the given server. */
 export function* resolve(host: string, options: LookupOptions): NetworkRun<Resolved> {
-  const { server: onlyServer, limit, record = "A", overTcp, usesLibc } = options
+  const { server: onlyServer, limit, record = "A", overTcp, usesLibc = false } = options
   const deadline = limit === undefined ? Infinity : ((yield { type: "now" }) as Micros) + limit
   const config = parseResolvConf(text(yield* readFile("/etc/resolv.conf")))
   const servers = onlyServer === undefined ? config.servers : [onlyServer]
-  const aaaa = yield* aaaaQueryFor(host, config, options)
-  const withAaaa = aaaa === "parallel"
+  const isMusl = usesLibc && (yield { type: "has musl" }) === true
+  const hasOneType = options.record !== undefined || !(yield* includesAaaa(host))
+  const aaaa = hasOneType ? "never" : usesLibc ? aaaaQueryOf(config, isMusl) : "parallel"
   const missed: DnsResponse[] = []
   let last: Resolved = { server: servers[0] ?? "127.0.0.1", name: host, answer: "refused", missed }
-  for (const name of candidatesOf(host, config)) {
-    for (let tries = 0; tries < (config.attempts ?? attempts) * servers.length; tries++) {
-      const server = servers[tries % servers.length] as string
+  for (const name of candidatesOf(host, config, isMusl)) {
+    const question: Question = { type: "question", name, record, withAaaa: aaaa === "parallel" }
+    for (const [index, round] of roundsOf(servers, config, isMusl).entries()) {
+      const [server] = round.servers
       const left = limit === undefined ? Infinity : deadline - ((yield { type: "now" }) as Micros)
-      if (left <= 0) return last
-      const withinMicros = Math.min(left, seconds(config.timeoutSeconds ?? timeoutSeconds)) as Micros
-      const answer = overTcp
-        ? yield* queryOverTcp(server, { id: 0, name, type: record }, withinMicros)
-        : ((yield { type: "question", server, name, record, withAaaa, withinMicros }) as Resolved["answer"])
+      if (left <= 0 || server === undefined) return last
+      const withinMicros = Math.min(left, round.waitMicros) as Micros
+      let answer: Resolved["answer"]
+      if (overTcp) answer = yield* queryOverTcp(server, { id: 0, name, type: record }, withinMicros)
+      else if (isMusl) answer = yield* queryAsMusl({ ...question, continues: index > 0 }, round, withinMicros)
+      else answer = (yield { ...question, servers: [server], withinMicros }) as Resolved["answer"]
       last = { server, name, answer, missed }
       if (typeof answer !== "object") continue
-      if (aaaa === "afterwards") yield { type: "question", server, name, record: "AAAA", withinMicros }
+      if (aaaa === "afterwards") yield { ...question, servers: [server], record: "AAAA", withinMicros }
       break
     }
     // Stop at the first name that has records. Also stop if no server responded, since a query for the next name would
     // fail in the same way.
     if (typeof last.answer === "string" || hasRecords(last.answer)) return last
     missed.push(last.answer)
-    const hasSearchNext = name === host && missed.length === 1 && config.search.length > 0
-    if (usesLibc && hasSearchNext && isMusl(text(yield* readFile("/etc/os-release")))) break
   }
   return last
+}
+
+type Question = Omit<Extract<NetworkEffect, { readonly type: "question" }>, "servers" | "withinMicros">
+
+/** Waits out the round, unless a server gives a response that musl accepts. */
+function* queryAsMusl(
+  question: Question,
+  { servers }: QueryRound,
+  withinMicros: Micros,
+): NetworkRun<Resolved["answer"]> {
+  const until = ((yield { type: "now" }) as Micros) + withinMicros
+  let answer = (yield { ...question, servers, withinMicros }) as Resolved["answer"]
+  while (answer !== "late" && (typeof answer === "string" || !muslAccepts(answer))) {
+    const left = (until - ((yield { type: "now" }) as Micros)) as Micros
+    answer = (yield { ...question, servers: [], continues: true, withinMicros: left }) as Resolved["answer"]
+  }
+  return answer
 }
 
 function* queryOverTcp(address: string, message: DnsQuery, withinMicros: Micros): NetworkRun<Resolved["answer"]> {

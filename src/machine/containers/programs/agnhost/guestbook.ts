@@ -23,7 +23,7 @@ type Guestbook = Server<Memory, Pending>
 function send(server: Guestbook, host: string, path: string, tag: Pending): void {
   const port = flagsOf("guestbook", server.config).int("backend-port", 6379)
   const request = { type: "container/get", path, agent: "Go-http-client/1.1", client: "" } as const
-  server.call({ type: "call", host, port, limitMicros: seconds(5), request }, tag)
+  server.call({ type: "call", host, port, limitMicros: seconds(5), request, ownResolver: true }, tag)
 }
 
 function listen(server: Guestbook): void {

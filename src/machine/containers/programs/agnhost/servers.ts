@@ -122,7 +122,10 @@ function dial(server: Netexec, pending: Dial): void {
       ? { type: "udp", text: parameter("request") }
       : { type: "container/get", path: `/${parameter("request")}`, agent: "Go-http-client/1.1", client: "" }
   const port = Number(parameter("port")) || 80
-  server.call({ type: "call", host: parameter("host"), port, limitMicros: seconds(5), request: onward }, pending)
+  server.call(
+    { type: "call", host: parameter("host"), port, limitMicros: seconds(5), request: onward, ownResolver: true },
+    pending,
+  )
 }
 
 export const grpcHealth: Handler<{ readonly serving: boolean }, "unhealthy"> = {

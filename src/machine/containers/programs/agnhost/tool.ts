@@ -57,6 +57,7 @@ function* connect({ args }: Invocation): Running<number> {
     host,
     port: Number(port),
     request,
+    ownResolver: true,
     ...(limitMicros ? { limitMicros: delayOf(limitMicros) } : {}),
   })
   if (result.type === "done") return 0

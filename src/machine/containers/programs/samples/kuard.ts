@@ -127,7 +127,7 @@ function* queryDns(visit: Visit): Steps<Answer> {
   const host = visit.parameter("name").trim()
   const form = `<form action="${tabs.DNS}"><input name="name" aria-label="Name" value="${escapeHtml(host)}"> <button>Query</button></form>`
   if (host === "") return tab(visit, "DNS query", form)
-  const result = yield { type: "resolve", host }
+  const result = yield { type: "resolve", host, record: "A" }
   const answer = result.type === "done" && result.response?.type === "dns" ? result.response.answer : undefined
   const records = answer?.addresses.map((address) => `${answer.name}. ${answer.ttl} IN A ${address}`).join("\n")
   return tab(visit, "DNS query", form + paragraph(records || (answer?.code ?? "No name server responded")))

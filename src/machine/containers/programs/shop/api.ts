@@ -50,6 +50,7 @@ function* send({ settings }: Scope, statement: string): Work<SqlReply> {
   const message: SqlRequest = { user, password, database, statement }
   const call: Call = {
     type: "call",
+    ownResolver: true,
     host,
     port: Number(settings["DB_PORT"]),
     limitMicros: millis(Number(settings["DB_TIMEOUT_MS"])),
@@ -89,6 +90,7 @@ function* cache({ settings, log }: Scope, ...words: readonly string[]): Work<Red
   const message: RedisRequest = { words, database: 0, password: settings["CACHE_PASSWORD"] || null }
   const call: Call = {
     type: "call",
+    ownResolver: true,
     host: settings["CACHE_HOST"] ?? "",
     port: Number(settings["CACHE_PORT"]),
     limitMicros: millis(Number(settings["CACHE_TIMEOUT_MS"])),

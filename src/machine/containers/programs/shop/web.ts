@@ -36,7 +36,7 @@ function* callApi({ settings, log, version }: Scope, method: string, path: strin
     ...(body === undefined ? {} : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
   }
   const limitMicros = millis(Number(settings["API_TIMEOUT_MS"]))
-  const call: Call = { type: "call", host, port: Number(port), limitMicros, request }
+  const call: Call = { type: "call", host, port: Number(port), limitMicros, request, ownResolver: true }
   const result = yield call
   const target = `api ${method} http://${host}:${port}${request.path}`
   if (result.type === "failed" || result.response?.type !== "http") {
