@@ -14,12 +14,12 @@ spec:
       seconds: {label: tolerationSeconds, value: 300, max: 300, step: 10}
     solution: {seconds: 40}
     window: {from: 3s}
-    band: {label: Evict in this time, from: 78s, until: 123s}
+    band: {label: Evict in this time, from: 83s, until: 123s}
     readouts:
     - label: Time from crash to eviction
       while: "happened('crash') && pods().exists(p, p.node == 'node-2' && !p.terminating)"
       says: "The Pod is evicted after {}"
-      goal: {atLeast: 75, atMost: 120}
+      goal: {atLeast: 80, atMost: 120}
     - {label: Failed requests, value: traffic('users').failed}
     rows:
     - {label: Requests, requests: users}
@@ -33,7 +33,7 @@ spec:
     within: 2m
     expect: pods().exists(p, p.node == 'node-2' && p.terminating)
   - name: kept
-    title: Keep it for 75 seconds, as long as a reboot takes
+    title: Keep it for 80 seconds, as long as a reboot takes
     mode: Never
     since: crash
-    expect: since('crash') < duration('75s') && pods().exists(p, p.node == 'node-2' && p.terminating)
+    expect: since('crash') < duration('80s') && pods().exists(p, p.node == 'node-2' && p.terminating)

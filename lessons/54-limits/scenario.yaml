@@ -4,7 +4,7 @@ metadata:
   name: limits
 spec:
   traffic:
-  - {name: users, to: svc/web, rps: 1}
+  - {name: users, to: svc/web, rps: 1, arrivals: even}
   openWhen: reaches('laptop', 'shop.example:80')
   timeline:
   - name: named

@@ -4,7 +4,7 @@ metadata:
   name: alerts
 spec:
   traffic:
-  - {name: users, to: svc/web, rps: 3}
+  - {name: users, to: svc/web, rps: 3, arrivals: even}
   timeline:
   - name: two-pods
     when: "since('failing') > duration('0s')"

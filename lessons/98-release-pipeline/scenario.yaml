@@ -14,7 +14,7 @@ spec:
   - name: opened
     when: endpoints('web').ready > 0 && endpoints('api').ready > 0
     reveal: Never
-    do: {traffic: {name: shoppers, to: svc/web, rps: 1}}
+    do: {traffic: {name: shoppers, to: svc/web, rps: 1, arrivals: even}}
   - name: theme
     when: "since('afternoon') > duration('45s')"
     reveal: Never
