@@ -15,6 +15,7 @@ import type { JsonObject } from "../../core/base/json.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { rulesHash } from "./rules.ts"
 import { markIn, topologyOf, type LessonRecording } from "./lesson-recordings.ts"
+import { withSkippedMilestones } from "../../world/cluster/recording/milestones.ts"
 
 /** A cluster is saved at intervals, so a goal may have passed after the end of its recording. */
 const overtime = minutes(10)
@@ -91,7 +92,7 @@ function passedOnBranch(
     ...(branch.id === saved.branch ? saved : { engine: saved.engine, now: branch.end }),
     topology,
     commits: branch.commits ?? [],
-    inputs: addressed(topology, script ? withScript(script, recorded) : recorded),
+    inputs: withSkippedMilestones(recorded, addressed(topology, script ? withScript(script, recorded) : recorded)),
   }
   const passed = new Set(passedInReplay(run, branch.end, claimed))
   for (const adjust of [retimeRun, redateRun]) {

@@ -12,6 +12,7 @@ import type { Input, Saved } from "../../core/sim/recording.ts"
 import { openingTime } from "./replay.ts"
 import type { Delay } from "../../world/cluster/recording/retiming/delays.ts"
 import { hasPast } from "../../world/scenarios/script/written.ts"
+import { withSkippedMilestones } from "../../world/cluster/recording/milestones.ts"
 
 interface Violation {
   readonly at: Micros
@@ -79,7 +80,12 @@ export function screenInputs(
   if (branch && branch.id !== 1 && !allowed.includes("rewind"))
     violations.push({ at: branch.forkedAt, type: "rewind", description: "rewound and continued on another branch" })
   const delays = [{ from: start.at, firstInput: start.number + 1, by: micros(delay) }]
-  return { inputs, delays, violations: violations.toSorted((a, b) => a.at - b.at), now: micros(saved.now + delay) }
+  return {
+    inputs: withSkippedMilestones(all, inputs),
+    delays,
+    violations: violations.toSorted((a, b) => a.at - b.at),
+    now: micros(saved.now + delay),
+  }
 }
 
 function describe({ to, body }: Input<string>): string {

@@ -2,6 +2,7 @@ import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { boot } from "../headless-cluster.ts"
 import { readTopology } from "../topology.ts"
+import { withSkippedMilestones } from "./milestones.ts"
 import { readSaved } from "./read.ts"
 import { savedAt } from "./saved-at.ts"
 import { writeSaved } from "./write.ts"
@@ -38,6 +39,16 @@ test("an input lists what has happened since the one before it, for each scenari
     ...inRun(1),
     { commands: [4] },
     ...inRun(5),
+  ])
+})
+
+test("an input that grading leaves out passes its milestones on to the next", () => {
+  const { inputs } = twoRuns().recording
+  const kept = withSkippedMilestones(inputs, [inputs[0]!, inputs[3]!, inputs[4]!])
+  expect(kept.map(({ after }) => after)).toEqual([
+    {},
+    { commands: [2, 3], goals: ["made"], setup: true },
+    { commands: [4] },
   ])
 })
 

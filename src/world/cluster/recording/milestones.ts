@@ -41,3 +41,15 @@ export function newMilestones(kernel: Inspectable, inputs: readonly Input[]): Mi
     ...(setup && { setup }),
   })
 }
+
+/** `kept` is a part of `recorded`. Each of its inputs also gets the milestones of those left out just before it. */
+export function withSkippedMilestones(recorded: readonly Input<unknown>[], kept: readonly Input[]): readonly Input[] {
+  return kept.map((input, i) => {
+    // An input's number is its position, from 1.
+    const since = recorded.slice(kept[i - 1]?.number ?? 0, input.number).flatMap(({ after }) => after ?? [])
+    if (!input.after || since.length === 1) return input
+    const commands = since.flatMap((each) => each.commands ?? [])
+    const goals = since.flatMap((each) => each.goals ?? [])
+    return { ...input, after: { commands, goals, setup: since.some(({ setup }) => setup) } }
+  })
+}

@@ -45,6 +45,11 @@ export class CommandReplay {
     return [...this.#running.values()]
   }
 
+  /** Undefined once the command has ended. */
+  command(run: string): RunningCommand | undefined {
+    return this.#running.get(run)
+  }
+
   get runState(): RunState | undefined {
     return runnerStateIn(this.kernel)?.runState
   }

@@ -7,7 +7,7 @@ import type { Sliced } from "../../../../core/base/slices.ts"
 import { micros, millis, minutes, plus, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { Input, Milestones } from "../../../../core/sim/recording.ts"
 import { isSetUp } from "../milestones.ts"
-import type { CommandReplay } from "./command-replay.ts"
+import type { CommandReplay, RunningCommand } from "./command-replay.ts"
 
 const pollInterval = millis(100)
 /** A command or a setup that needs more extra time than this is taken to hang. */
@@ -27,9 +27,9 @@ interface Awaited {
   stateIn(replay: CommandReplay): "pending" | "reached" | "missed"
 }
 
-const commandEnd = (number: number): Awaited => ({
+const commandEnd = ({ run }: RunningCommand): Awaited => ({
   limit: waitMax,
-  stateIn: (replay) => (replay.running.some(({ input }) => input.number === number) ? "pending" : "reached"),
+  stateIn: (replay) => (replay.command(run) ? "pending" : "reached"),
 })
 
 const goalMet = (name: string): Awaited => ({
@@ -52,15 +52,21 @@ const setupEnd: Awaited = {
 /** An edited or downloaded text answers a command's request for it, so that request needs no record. */
 const requestFor = (run: string): Awaited => ({
   limit: waitMax,
-  stateIn: ({ running }) => (running.some((each) => each.run === run && !each.isAsking) ? "pending" : "reached"),
+  stateIn: (replay) => (replay.command(run)?.isAsking === false ? "pending" : "reached"),
 })
 
-function awaitedBy(replay: CommandReplay, { commands, goals = [], setup }: Milestones, input?: Input): Awaited[] {
+/** The commands of these milestones that have not ended in the replay. */
+function stillRunning(replay: CommandReplay, { commands = [] }: Milestones): readonly RunningCommand[] {
   const ended = new Set(commands)
+  return ended.size === 0 ? [] : replay.running.filter(({ input }) => ended.has(input.number))
+}
+
+function awaitedBy(replay: CommandReplay, milestones: Milestones, input?: Input): Awaited[] {
+  const { goals = [], setup } = milestones
   const body = input?.body
   const isAnswer = body?.type === "terminal/edited" || body?.type === "terminal/downloaded"
   return [
-    ...replay.running.filter((each) => ended.has(each.input.number)).map((each) => commandEnd(each.input.number)),
+    ...stillRunning(replay, milestones).map(commandEnd),
     ...goals.map(goalMet),
     ...(setup ? [setupEnd] : []),
     ...(isAnswer ? [requestFor(body.run)] : []),
@@ -98,6 +104,6 @@ export function* waitFor(
     if (inTime.some((one) => one.stateIn(ahead) === "reached")) wait = micros(ahead.now - due)
     pending = pending.filter((one) => one.stateIn(ahead) === "pending")
   }
-  for (const hung of ahead.running) if (milestones.commands?.includes(hung.input.number)) replay.forget(hung)
+  for (const hung of stillRunning(ahead, milestones)) replay.forget(hung)
   return wait
 }
