@@ -55,3 +55,8 @@ test.each([
   ["preview period.yaml --out index.html", "already exists and is not a figure"],
   ["preview wide.yaml --out wide.html", "201 combinations, which is more than 200"],
 ])("refuses %s", (line, message) => expect(run(line)).rejects.toThrow(message))
+
+test("the choice 1.30 keeps its digits in the manifest, and stays a number in the JSON", async () => {
+  await experimentCommand.run(["run", "e2e/inputs/experiments/tag.yaml", "--set", "version=1.30", "--json"])
+  expect(JSON.parse(output)).toMatchObject({ values: { version: 1.3 }, readouts: [{ value: "nginx:1.30" }] })
+})

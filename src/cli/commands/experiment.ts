@@ -61,7 +61,9 @@ Exits with 1 if a run or the check finds an error, and with 2 if the file is inv
       storeRuns(source, setup.experiment, values.out)
       return 0
     }
-    return print(runForAuthor(read(source, parseSettings(values.set, setup.experiment))), values.json)
+    const requested = read(source, parseSettings(values.set, setup.experiment))
+    const run = runForAuthor(requested)
+    return print(values.json ? { ...run, values: requested.chosen.meanings } : run, values.json)
   },
 }
 

@@ -21,7 +21,7 @@ export function lostDigits({ spec, settings, params }: TypedSpec, files: Files):
     [...texts]
       .filter(([name]) => /^\w+$/.test(name))
       .flatMap(([name, own]) => {
-        const text = own.find((each) => typeof meaningOf(each) === "number")
+        const text = own.find((each) => meaningOf(each) !== undefined)
         const printed = new RegExp(String.raw`string\( *${name} *\)|\? *${name} *:[^{]*\}\}|: *${name} *\}\}`)
         if (text === undefined || !printed.test(JSON.stringify(withFiles(spec, files)))) return []
         const message = `an expression prints ${text} as ${meaningOf(text)}: put quotes around it to keep its digits`

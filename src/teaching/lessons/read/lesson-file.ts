@@ -8,7 +8,7 @@ import type { FrontMatter } from "./front-matter.ts"
 import { readMarkdown, type Markdown } from "./markdown.ts"
 import { assembleSteps } from "./order.ts"
 import { splitLesson, readFrontMatter, type ParsedFrontMatter } from "./split.ts"
-import { readScript, withTypedParams } from "./script.ts"
+import { readScript, withTypedValues } from "./script.ts"
 import type { ReportProblem } from "./blocks.ts"
 import { canonicalTag } from "../../../core/base/language.ts"
 import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
@@ -51,7 +51,7 @@ export function assembleLesson(
   source: Markdown,
   { file, problems, report }: ProblemLog,
 ): Lesson | undefined {
-  const located = stepsIn(withTypedParams(source, files), report)
+  const located = stepsIn(withTypedValues(source, files), report)
   const steps = assembleSteps(
     located.filter((each) => each.type !== "case"),
     read,

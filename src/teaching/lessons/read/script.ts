@@ -94,7 +94,7 @@ function readSpec(files: Files): JsonObject | Problems {
 }
 
 /** Turns each value in the text that is only the name of a parameter such as 1.30 into the text that was typed. */
-export function withTypedParams(markdown: Markdown, files: Files): Markdown {
+export function withTypedValues(markdown: Markdown, files: Files): Markdown {
   const source = files[scenarioFile] ?? ""
   const { spec } = mappingIn(source)
   if (!isObject(spec)) return markdown

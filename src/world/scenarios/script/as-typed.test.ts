@@ -26,7 +26,6 @@ test.each([
   ["1.0", 1],
   ["0x1F", 31],
   ["1_000", 1000],
-  ["on", true],
   ['"1.30"', "1.30"],
   ["1.2345", 1.2345],
 ])("the choice %s is filled in as it was typed, and means %j in an expression", (typed, meaning) => {
@@ -34,6 +33,10 @@ test.each([
   expect(printed).toBe(typed.replaceAll('"', ""))
   expect(String(setting?.initial)).toBe(printed)
   expect(script.params).toEqual({ version: { value: meaning } })
+})
+
+test("`no` is filled in as false, which commands accept", () => {
+  expect(read(withSetting("{choices: [no, yes]}")).printed).toBe("false")
 })
 
 test("1.1 and 1.10 are two choices, with a label each", () => {
@@ -80,15 +83,8 @@ test("a choice names its manifest as it was typed", () => {
 })
 
 test("a name finds its own value first, and otherwise the one that 0.5.0 stored under it", () => {
-  const names = ["1.1", "1.10", "1.30", "1.3", "true", "1.300"]
-  expect(names.map((name) => valueNamed(["1.10", 1.1, "1.30", "on"], name))).toEqual([
-    1.1,
-    "1.10",
-    "1.30",
-    "1.30",
-    "on",
-    undefined,
-  ])
+  const names = ["1.1", "1.10", "1.30", "1.3", "1.300"]
+  expect(names.map((name) => valueNamed(["1.10", 1.1, "1.30"], name))).toEqual([1.1, "1.10", "1.30", "1.30", undefined])
 })
 
 test("a parameter is filled in as it was typed, also in the students' copy of an exam", () => {

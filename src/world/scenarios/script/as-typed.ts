@@ -1,4 +1,4 @@
-// YAML reads the tag 1.30 as the number 1.3, 010 as 8, and `on` as true. A scenario's choices and parameters end up in
+// YAML reads the tag 1.30 as the number 1.3, and 010 as 8. A scenario's choices and parameters end up in
 // text, so they keep what the author typed. An expression still computes with what YAML reads, which is their meaning.
 import { defineScalarTag, NOT_RESOLVED } from "js-yaml"
 import { readDocuments, type YamlDocument } from "../../../core/api/yaml.ts"
@@ -19,7 +19,7 @@ export interface TypedSpec {
 }
 
 const typedSchema = kubernetesSchema.withTags(
-  ["bool", "int", "float"].map((name) =>
+  ["int", "float"].map((name) =>
     defineScalarTag<SettingValue>(`tag:yaml.org,2002:${name}`, {
       implicit: true,
       resolve(source) {
@@ -32,7 +32,7 @@ const typedSchema = kubernetesSchema.withTags(
   ),
 )
 
-/** The file's document, in which a number or boolean is a string if it would print otherwise than it was typed. */
+/** The file's document, in which a number is a string if it would print otherwise than it was typed. */
 export const typedDocument = (source: string): YamlDocument | undefined =>
   readDocuments(source, typedSchema).documents[0]
 

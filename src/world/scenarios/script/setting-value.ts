@@ -3,12 +3,9 @@ import { fraction, wholeNumber } from "../../../core/api/yaml-numbers.ts"
 
 export type SettingValue = string | number | boolean
 
-/** The number or boolean that YAML reads where a text has no quotes. */
-export function meaningOf(text: string): number | boolean | undefined {
-  if (/^(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)$/.test(text)) return true
-  if (/^(n|N|no|No|NO|false|False|FALSE|off|Off|OFF)$/.test(text)) return false
-  return /^[-+.\d]/.test(text) ? (wholeNumber(text) ?? fraction(text)) : undefined
-}
+/** The number that YAML reads where a text has no quotes. */
+export const meaningOf = (text: string): number | undefined =>
+  /^[-+.\d]/.test(text) ? (wholeNumber(text) ?? fraction(text)) : undefined
 
 /**
  * The value that `matches` accepts as it is or, failing that, by its meaning. Releases up to 0.5.0 stored the choice

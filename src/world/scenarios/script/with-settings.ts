@@ -26,6 +26,8 @@ export interface SettingLine {
 export interface ChosenSettings {
   readonly settings: readonly Setting[]
   readonly values: SettingValues
+  /** The same, with a choice such as 1.30 as a number. */
+  readonly meanings: SettingValues
   readonly lines: readonly SettingLine[]
   /** The settings that no placeholder has. */
   readonly unused: readonly string[]
@@ -52,14 +54,14 @@ export function withSettings({ spec, settings: texts }: TypedSpec, files: Files,
   const filled = filler.fill(withFiles(filler.fill(rest, "") as JsonObject, files), "") as JsonObject
   if (filler.problems.length > 0) return { problems: filler.problems }
   const { params = {} } = filled
-  const asParams = Object.fromEntries(
-    Object.entries(meaningsOf(values, texts)).map(([name, value]) => [name, { value }]),
-  )
+  const meanings = meaningsOf(values, texts)
+  const asParams = Object.fromEntries(Object.entries(meanings).map(([name, value]) => [name, { value }]))
   return {
     spec: { ...filled, experiment, params: isObject(params) ? { ...asParams, ...params } : params },
     chosen: {
       settings,
       values,
+      meanings,
       lines: filler.lines,
       unused: Object.keys(values).filter((name) => !filler.used.has(name)),
     },
