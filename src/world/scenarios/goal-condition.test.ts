@@ -71,3 +71,28 @@ test("the wait for the first response neither violates a goal, nor counts as an 
     ["Never", "traffic('users').p99 > duration('1s')", "passed"],
   ])
 })
+
+test("a run does not end before the first request that an invariant needs", () => {
+  const goals = [
+    { name: "up", expect: "deployment('web').ready > 0" },
+    { name: "lossless", mode: "Always", expect: "traffic('users').failed == 0" },
+  ]
+  const traffic = [{ name: "users", to: "svc/web", rps: 1 }]
+  const script = validScript({ manifests: [{ name: "shop.yaml", text: shop }], traffic, goals })
+  expect(runner.run(script, 1).scenarioRun.goals.map(({ state }) => state)).toEqual(["passed", "passed"])
+})
+
+test("a goal without a deadline does not pass before its fault has had time for an effect", () => {
+  const timeline = [
+    { name: "crash", at: "2s", fault: { kind: "NodeCrash", target: { names: ["node-2"] }, duration: "90s" } },
+  ]
+  const goals = [
+    { name: "recovers", since: "crash", stable: "10s", expect: "node('node-2').ready == 'True'" },
+    { name: "unharmed", since: "crash", expect: "node('node-1').ready == 'True'" },
+  ]
+  const { startedAt = 0, goals: judged } = runner.run(validScript({ timeline, goals }), 1).scenarioRun
+  expect(judged.map(({ state }) => state)).toEqual(["passed", "passed"])
+  const [recovers = 0, unharmed = 0] = judged.map(({ decidedAt = 0 }) => (decidedAt - startedAt) / 1e6)
+  expect(recovers).toBeGreaterThan(102)
+  expect(Math.round(unharmed)).toBe(152)
+})

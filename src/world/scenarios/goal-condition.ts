@@ -1,5 +1,5 @@
 // Evaluates a goal's condition, so that a lack of measurements never meets it.
-import { minutes, plus } from "../../core/base/time.ts"
+import { minutes, plus, seconds } from "../../core/base/time.ts"
 import type { StandIns } from "./conditions/eval-context.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
 import type { GoalState } from "./goals.ts"
@@ -47,4 +47,13 @@ export function awaitsRequests(
   const sampleSizeMin = mode === "Eventually" ? 1 : invariantSampleMin
   const result = expect.run({ ...evalContext, sampleSizeMin }, valueIn(evalContext), scenario.fuel)
   return "value" in result && result.value === desired
+}
+
+/** A stream that has been silent for longer has no users. */
+const firstRequestMax = seconds(30)
+
+/** Whether a stream has no ended request yet, only because the counts have just begun. */
+export function expectsFirstRequest({ runState, context }: RunContext): boolean {
+  const countedFrom = Math.max(runState.openedAt ?? runState.startedAt ?? 0, ...runState.marks.values())
+  return context.now < countedFrom + firstRequestMax && idleStreams(runState).length > 0
 }

@@ -55,11 +55,17 @@ export const opened = (goal: GoalState, now: Micros): GoalState =>
 
 /**
  * A goal's state after one more evaluation. An `Eventually` goal passes once its condition has held for `stable`. If
- * the condition has held from the start and the goal has a deadline, it passes no earlier than that deadline. `Always`
- * and `Never` goals fail at the first violation, and are otherwise decided at their deadline. An `AtEnd` goal stays
- * open.
+ * the condition has held from the start, it passes no earlier than its deadline or, without one, than `faultObservedAt`.
+ * `Always` and `Never` goals fail at the first violation, and are otherwise decided at their deadline. An `AtEnd` goal
+ * stays open.
  */
-export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Micros): GoalState {
+export function advanceGoal(
+  goal: Goal,
+  before: GoalState,
+  holds: Holds,
+  now: Micros,
+  faultObservedAt: Micros = now,
+): GoalState {
   const state = opened(before, now)
   if (isDecided(state) || state.openedAt === undefined) return before
   const isPastDeadline = goal.within !== undefined && now >= plus(state.openedAt, goal.within)
@@ -73,8 +79,8 @@ export function advanceGoal(goal: Goal, before: GoalState, holds: Holds, now: Mi
   const inTime =
     holdsSince !== undefined && (goal.within === undefined || holdsSince <= plus(state.openedAt, goal.within))
   const isStable = holdsSince !== undefined && now >= plus(holdsSince, goal.stable)
-  if (inTime && isStable && (next.broken || isPastDeadline || goal.within === undefined))
-    return decided(next, "passed", now)
+  const hasWaitedForFault = goal.within === undefined ? now >= faultObservedAt : isPastDeadline
+  if (inTime && isStable && (next.broken || hasWaitedForFault)) return decided(next, "passed", now)
   return isPastDeadline && !inTime ? decided(next, "failed", now) : next
 }
 
@@ -95,10 +101,12 @@ function advanceInvariant(
 }
 
 /**
- * Decides an undecided goal at the end of the run. An `Eventually` goal fails, and the others are judged by the current
- * value of their condition. An `Always` or `Never` goal that never opened passes.
+ * Decides an undecided goal at the end of the run. An `Eventually` goal fails, unless it was only waiting for its fault.
+ * The others are judged by the current value of their condition. An `Always` or `Never` goal that never opened passes.
  */
-export function finalizeGoal({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
+export function finalizeGoal({ mode, within, stable }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
+  const isStable = state.holdsSince !== undefined && now >= plus(state.holdsSince, stable)
+  if (mode === "Eventually" && within === undefined && !state.broken && isStable) return decided(state, "passed", now)
   const isPassed =
     mode === "AtEnd"
       ? holds === true

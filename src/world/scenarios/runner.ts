@@ -11,7 +11,7 @@ import type { AgentReply } from "./agent-protocol.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
 import { isTooLate } from "./diagnosed.ts"
 import { withFinding } from "./findings/goal-finding.ts"
-import { awaitsRequests, evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
+import { expectsFirstRequest, awaitsRequests, evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
 import { dueSteps, onStepCommandEnded, runStep } from "./timeline.ts"
 import { isDecided, isSameState, finalizeGoal, advanceGoal, opened, initialGoalState, type GoalState } from "./goals.ts"
 import {
@@ -32,7 +32,6 @@ import {
   isSimulatingPast,
   timeOf,
   initialRunnerState,
-  type StepState,
   type RunnerState,
   type RunState,
 } from "./run-state.ts"
@@ -59,6 +58,7 @@ import { takeMeasurements, withPodsByNode } from "./experiment-run.ts"
 import { withExtraTime } from "./extra-time.ts"
 import { hasPast, type WrittenScript } from "./script/written.ts"
 import { validateScript } from "./script/validate.ts"
+import { faultObservedAt, observationPeriod, observedUntil } from "./observation.ts"
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
@@ -66,12 +66,6 @@ declare module "../../core/sim/types.ts" {
   }
 }
 
-/**
- * How long a run continues after a step, so that its effects can appear. A cluster needs most of this time to detect an
- * unresponsive node. For a fault that lasts at most `shortFaultMax`, the period starts when the fault ends.
- */
-const observationPeriod = seconds(60)
-const shortFaultMax = seconds(300)
 /** How long a run continues after a command has started, so that it cannot pass before a malformed one is rejected. */
 const rejectionTime = millis(500)
 
@@ -323,7 +317,8 @@ function evaluateGoals(ctx: RunContext): void {
     const expects = result.holds ?? (ctx.reader.store ? undefined : "blind")
     const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(ctx, when) === true)
     const objection = expects === true ? objectionTo(ctx, goal) : undefined
-    const advanced = advanceGoal(goal, before, objection ? false : expects, context.now)
+    const observedAt = faultObservedAt(runState, scenario.steps, goal)
+    const advanced = advanceGoal(goal, before, objection ? false : expects, context.now, observedAt)
     const feedback = objection ?? { why: reason ? textOf(ctx, reason.say) : "", evidence: "" }
     const after = withTest(ctx, goal, { ...advanced, ...feedback })
     const evidence = after.evidence || (isDecided(after) ? evidenceOfGoal(ctx, goal) : "")
@@ -339,7 +334,7 @@ function evaluateGoals(ctx: RunContext): void {
  * Whether the run can end. An experiment ends after its duration.
  * Any other run needs at least one goal that is `Eventually` or has a deadline, and all such goals must
  * be decided. The timeline must be finished, except for steps with a `when` trigger, and no undecided goal may be
- * waiting for its first file, log or probe result. If some goal is undecided and none has failed, the run also waits
+ * waiting for its first file, log, probe result or request. If some goal is undecided and none has failed, the run also waits
  * for the `observationPeriod` of each step that affects the cluster.
  */
 function isComplete(ctx: RunContext): boolean {
@@ -363,16 +358,12 @@ function isComplete(ctx: RunContext): boolean {
       context.now >= (isEndless ? plus(firstAt, observationPeriod) : observedUntil(step))
     )
   })
-  return (
-    isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && isPending(evaluateGoal(ctx, goal)))
-  )
+  const lacksMeasurement = (goal: Goal): boolean => {
+    const result = evaluateGoal(ctx, goal)
+    return isPending(result) || (expectsFirstRequest(ctx) && awaitsRequests(ctx, goal, stateOf(goal), result.holds))
+  }
+  return isTimelineOver && !scenario.goals.some((goal) => !isDecided(stateOf(goal)) && lacksMeasurement(goal))
 }
-
-const observedUntil = ({ at: ranAt, recoversAt, recoveredAt }: StepState): Micros =>
-  plus(
-    recoveredAt ?? (recoversAt !== undefined && recoversAt - ranAt <= shortFaultMax ? recoversAt : ranAt),
-    observationPeriod,
-  )
 
 function finish(ctx: RunContext, verdict: "Passed" | "Failed"): void {
   const { runState, scenario, context } = ctx

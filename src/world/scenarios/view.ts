@@ -22,6 +22,7 @@ import type { TimeFactor } from "../../core/base/time-factor.ts"
 import type { AttemptStamp } from "./inputs.ts"
 import { withExtraTime } from "./extra-time.ts"
 import { isLessonScript } from "./script/written.ts"
+import { faultObservedAt } from "./observation.ts"
 
 /**
  * How much of a scenario's hidden steps the learner may see: none ("down"), those revealed at the end of the run
@@ -111,8 +112,8 @@ export type GoalView = Pick<Goal, "name" | "title" | "stage" | "mode" | "text" |
   readonly openedAt: Micros | undefined
   readonly holdsSince: Micros | undefined
   /**
-   * Set while its condition holds, but not because of a repair: it has a deadline, and its fault has not had an effect
-   * yet or may return at once. It must then not be shown as passing.
+   * Set while its condition holds, but not because of a repair: its fault has not had an effect yet,
+   * or may return at once. It must then not be shown as passing.
    */
   readonly awaitsFault?: true
   readonly decidedAt: Micros | undefined
@@ -246,6 +247,7 @@ function viewOf(
     ...viewGoal(
       runState,
       goal,
+      faultObservedAt(runState, scenario.steps, goal) !== undefined,
       nextStepAt,
       isLessonScript(runState.script) ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
     ),
@@ -326,6 +328,7 @@ const nextTimedStepAt = ({ steps, startedAt = 0 as Micros }: RunState, timeline:
 function viewGoal(
   { goals, tests }: RunState,
   { name, title, stage, mode, text, within, stable, points, test }: Goal,
+  followsFault: boolean,
   nextStepAt: number,
   openingStep: OpeningStep | undefined,
 ): GoalView {
@@ -337,7 +340,7 @@ function viewGoal(
   const awaitsFault =
     state === "open" &&
     holdsSince !== undefined &&
-    within !== undefined &&
+    (within !== undefined || followsFault) &&
     (!broken || nextStepAt < holdsSince + stable)
   return {
     name,

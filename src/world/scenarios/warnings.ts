@@ -1,4 +1,5 @@
-// Mistakes that only a run reveals. They are warnings: they never change a verdict.
+// Mistakes that only a run reveals. They change no scenario's verdict, but a failed step leaves an experiment without a
+// result.
 import type { Problem } from "../../core/base/shape/shape.ts"
 import { etcdDown } from "./conditions/objects.ts"
 import { samplePending } from "./conditions/sampled.ts"

@@ -137,7 +137,13 @@ function Disruption({ result, open }: Opening & { readonly result: DisruptionRes
         </p>
       ))}
       {history && !untested && (
-        <RunHistory run={{ name: t(hasPassed ? "resilience>oneRun" : "resilience>worstRun"), history }} />
+        <RunHistory
+          run={{
+            name: t(hasPassed ? "resilience>oneRun" : "resilience>worstRun"),
+            history,
+            isInconclusive: !hasRequestResult(result),
+          }}
+        />
       )}
     </section>
   )

@@ -82,6 +82,12 @@ test("one run says how its requests failed", () => {
   expect(findingOfRun(runOf({ failed: { 10: 4 } })).sentence).toBe("4 of 504 requests failed (timed out)")
 })
 
+test("an inconclusive run does not claim that no request failed", () => {
+  const run = runOf({ failed: {} })
+  expect(findingOfRun(run).notes).toEqual(["No requests failed"])
+  expect(findingOfRun({ ...run, isInconclusive: true }).notes).toEqual([])
+})
+
 test.each<[string, BySecond]>([
   ["stayed at 0", {}],
   ["rose from 3 to 5", { 0: 3, 10: 5 }],

@@ -11,6 +11,8 @@ export interface Run {
   readonly origin: number
   /** How a sentence refers to it, such as "with the solution". By default, the runs are "before" and "now". */
   readonly where?: string | undefined
+  /** Set if what it tests did not take its course, so that the absence of failures means nothing. */
+  readonly isInconclusive?: boolean
 }
 
 export interface Finding {
@@ -46,7 +48,9 @@ export function findingOfRun(run: Run): Finding {
   const restartCount = history.lanes.flatMap(({ marks }) => marks).filter(({ type }) => type === "restart").length
   const change = restartCount > 0 ? t("runFigure>restarts", { count: restartCount }) : pods
   const [sentence, note] =
-    failedRequestCount(history) > 0 ? [`${requests} (${requestErrorsText(history)})`, pods] : [change, requests]
+    failedRequestCount(history) > 0
+      ? [`${requests} (${requestErrorsText(history)})`, pods]
+      : [change, run.isInconclusive ? "" : requests]
   return { sentence, notes: [note, retriesText(history)].filter(Boolean) }
 }
 
