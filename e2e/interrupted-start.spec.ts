@@ -100,7 +100,7 @@ test("an attempt that 0.5.0 counted and did not save is flagged on the sheet, an
   await expect(page.getByRole("region", { name: "Details" })).toContainText("midterm: attempt 1 was counted")
 
   await page.goto(`${url}?scenario=midterm`)
-  await expect(page.getByTestId("attempt-note")).toContainText("Its start was interrupted")
+  await expect(page.getByTestId("attempt-note")).toContainText("The start of this attempt was interrupted")
   await startButton(page).click()
   await expectExamToCount(page)
 })

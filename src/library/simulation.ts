@@ -7,7 +7,7 @@ import { setupOf } from "../world/cluster/headless-cluster.ts"
 import { outcomesOf } from "../world/cluster/outcomes.ts"
 import { savedAt } from "../world/cluster/recording/saved-at.ts"
 import type { Topology } from "../world/cluster/topology.ts"
-import type { RunnerState } from "../world/scenarios/run-state.ts"
+import { runnerStateIn, type RunnerState } from "../world/scenarios/run-state.ts"
 import type { Kernel } from "../core/sim/kernel.ts"
 import type { Saved, Input } from "../core/sim/recording.ts"
 import type { ActorId, Body } from "../core/sim/types.ts"
@@ -59,7 +59,7 @@ export class Simulation {
   }
 
   get runnerState(): RunnerState | undefined {
-    return this.kernel.inspect("director")[0] as RunnerState | undefined
+    return runnerStateIn(this.kernel)
   }
 
   get inputs(): readonly Input[] {

@@ -37,7 +37,7 @@ export const attempts = {
   hintDebt_one: "Hints that you opened in an earlier attempt or before a rewind cost {{count}} point here too.",
   hintDebt_other: "Hints that you opened in an earlier attempt or before a rewind cost {{count}} points here too.",
   unfinished: "You have not finished attempt {{number}}. Starting another run ends it.",
-  interrupted: "Its start was interrupted. Starting again continues this attempt, and uses no other.",
+  interrupted: "The start of this attempt was interrupted. Starting again continues it, and uses no other.",
   noCluster:
     "Its cluster is not in this browser. Open a backup that has it, or hand in so that your instructor can decide.",
   resume: "Resume attempt {{number}}",

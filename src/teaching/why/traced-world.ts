@@ -1,6 +1,6 @@
 import { assert } from "../../core/base/assert.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { RunnerState } from "../../world/scenarios/run-state.ts"
+import { runnerStateIn } from "../../world/scenarios/run-state.ts"
 import { viewScenarioRun } from "../../world/scenarios/view.ts"
 import { Causes } from "../../core/sim/causes.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
@@ -90,7 +90,7 @@ export class TracedWorld {
       case "inputs":
         return this.world.inputs
       case "play": {
-        const state = this.#kernel.inspect("director")[0] as RunnerState | undefined
+        const state = runnerStateIn(this.#kernel)
         return state && viewScenarioRun(state, this.#kernel.now, "lifted")
       }
       default:

@@ -3,7 +3,7 @@ import { minutes, never, plus, seconds, type Micros } from "../../core/base/time
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { epochMicros } from "../../world/cluster/epoch.ts"
 import { readTopology, type Topology } from "../../world/cluster/topology.ts"
-import type { RunnerState } from "../../world/scenarios/run-state.ts"
+import { runnerStateIn, type RunnerState } from "../../world/scenarios/run-state.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { World } from "../../core/sim/world.ts"
@@ -57,7 +57,7 @@ interface Replay {
 export function openReplay(topology: Topology, inputs: readonly Input[], commits: readonly CommitTime[] = []): Replay {
   const world = new World(openCluster(topology, { epochMicros, shards: 1, commits }).setup)
   world.addInputs(inputs)
-  const runner = (): RunnerState | undefined => world.kernels[0]?.inspect("director")[0] as RunnerState | undefined
+  const runner = (): RunnerState | undefined => runnerStateIn(world.kernels[0] as Kernel)
   const view = (): ScenarioRunView | undefined => {
     const state = runner()
     return state && viewScenarioRun(state, world.now, "lifted")

@@ -3,7 +3,7 @@ import { nextOnGrid, seconds, type Micros } from "../../core/base/time.ts"
 import { evaluateExpression, type ExpressionResult } from "../scenarios/evaluate-expression.ts"
 import type { ClusterReader } from "../scenarios/conditions/cluster-reader.ts"
 import { findingOf } from "../scenarios/findings/goal-finding.ts"
-import type { RunnerState } from "../scenarios/run-state.ts"
+import { runnerStateIn, type RunnerState } from "../scenarios/run-state.ts"
 import type { ScenarioInput } from "../scenarios/inputs.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../scenarios/view.ts"
 import { warningsOf } from "../scenarios/warnings.ts"
@@ -299,6 +299,6 @@ export class HeadlessCluster {
   }
 
   get #runnerState(): RunnerState | undefined {
-    return this.#kernel.inspect("director")[0] as RunnerState | undefined
+    return runnerStateIn(this.#kernel)
   }
 }

@@ -11,7 +11,7 @@ import type { WorkLimit } from "../cluster/work-limit.ts"
 import { savedAt } from "../cluster/recording/saved-at.ts"
 import { foldHistory } from "../history/fold.ts"
 import { historyOfRun } from "../history/read-history.ts"
-import { idleStreams, type RunnerState } from "../scenarios/run-state.ts"
+import { runnerStateIn, idleStreams, type RunnerState } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
 import type { RowSources } from "./authored-rows.ts"
 import type { ExperimentRun, FigureRun, RunEvidence } from "./contract.ts"
@@ -168,7 +168,7 @@ export class ExperimentRunner {
   }
 
   get #runner(): RunnerState | undefined {
-    return this.#kernel.inspect("director")[0] as RunnerState | undefined
+    return runnerStateIn(this.#kernel)
   }
 
   get #exceededLimit(): string | undefined {

@@ -10,7 +10,7 @@ import { scenarioRunnerOf } from "../cluster/hosts.ts"
 import type { ScenarioFile } from "../cluster/scenario-file.ts"
 import type { Topology } from "../cluster/topology.ts"
 import { warmUpMax } from "../scenarios/inputs.ts"
-import type { RunnerState } from "../scenarios/run-state.ts"
+import { runnerStateIn } from "../scenarios/run-state.ts"
 import type { SettingValues } from "../scenarios/script/experiment.ts"
 import { readScenario } from "../scenarios/script/scenario.ts"
 import { workloadsTimeout } from "../scenarios/setup-phases.ts"
@@ -129,7 +129,7 @@ function* simulateSetup({ topology, script, seed }: ScenarioFile, timeout: Micro
   while (exceededLimit(kernel, events) === undefined) {
     events += world.run(plus(world.now, sliceDuration), 200)
     world.takeOutputs()
-    const run = (kernel.inspect("director")[0] as RunnerState | undefined)?.runState
+    const run = runnerStateIn(kernel)?.runState
     if (run?.startedAt !== undefined) return { duration: run.startedAt - run.begunAt, isReady: true }
     if (run?.endedAt !== undefined) return { duration: run.endedAt - run.begunAt, isReady: false }
     if (run?.phase === "workloads" && world.now >= plus(run.since, trialTimeout)) return undefined

@@ -37,7 +37,7 @@ export interface RunnerState {
 }
 
 /** Undefined in a kernel that does not run the laptop. */
-export const runnerStateIn = (kernel: Inspectable): RunnerState | undefined =>
+export const runnerStateIn = (kernel: Pick<Inspectable, "inspect">): RunnerState | undefined =>
   kernel.inspect("director")[0] as RunnerState | undefined
 
 export const initialRunnerState = (): RunnerState => ({ runState: undefined, runCount: 0 })

@@ -1,7 +1,7 @@
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
-import { millis, never, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { millis, never, plus, type Micros } from "../../core/base/time.ts"
 import type { LineEnded } from "../../machine/shell/terminal.ts"
 import type { ForkEnded } from "../../core/sim/fork.ts"
 import type { ReseedInput } from "../../core/sim/inputs.ts"

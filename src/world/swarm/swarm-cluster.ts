@@ -5,7 +5,7 @@ import { epochMicros } from "../cluster/epoch.ts"
 import { scenarioRunnerOf } from "../cluster/hosts.ts"
 import { changesAfter, type ObjectChange } from "../cluster/observe.ts"
 import type { Topology } from "../cluster/topology.ts"
-import type { RunnerState } from "../scenarios/run-state.ts"
+import { runnerStateIn } from "../scenarios/run-state.ts"
 import { viewScenarioRun } from "../scenarios/view.ts"
 import type { TerminalOutput } from "../../machine/shell/terminal.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
@@ -55,7 +55,7 @@ export class SwarmCluster {
 
   /** The kinds of the registry's faults that found a target, in order. */
   get injectedFaults(): readonly string[] {
-    const state = this.kernel.inspect("director")[0] as RunnerState | undefined
+    const state = runnerStateIn(this.kernel)
     const steps = (state && viewScenarioRun(state, this.now, "lifted")?.steps) ?? []
     return steps.filter(({ machines }) => machines.length > 0).map(({ act }) => act)
   }

@@ -4,7 +4,7 @@ import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
 import { tryCommands, type TriedResult } from "../../../world/cluster/try-commands.ts"
 import { evaluateExpression } from "../../../world/scenarios/evaluate-expression.ts"
-import type { RunnerState } from "../../../world/scenarios/run-state.ts"
+import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 import type { Cell, Panel, PanelContent } from "./contract.ts"
 
 const rowsMax = 40
@@ -56,7 +56,7 @@ function cellsIn(line: string, count: number): readonly string[] {
 }
 
 function evaluatedRows(expression: string, kernel: Kernel): PanelContent {
-  const runner = kernel.inspect("director")[0] as RunnerState | undefined
+  const runner = runnerStateIn(kernel)
   const result = evaluateExpression(expression, runner, readerOfKernel(kernel))
   if ("error" in result) return failure(result.error)
   const { value } = result

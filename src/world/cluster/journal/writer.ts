@@ -1,7 +1,7 @@
 import { eventId, type Event } from "../../../core/sim/types.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { JournalWriter, KernelApi } from "../../../core/sim/kernel-api.ts"
-import type { RunnerState } from "../../scenarios/run-state.ts"
+import { runnerStateIn } from "../../scenarios/run-state.ts"
 import { changesAfter, etcdRevision, etcdSnapshot, isReplacedSince, objectAt } from "../observe.ts"
 import { addEntry, emptyJournal, noteStatus, type EntryOrigin, type Journal } from "./journal.ts"
 import { markOfDecision, markOfSignal, marksOfPodChange } from "./marks.ts"
@@ -60,7 +60,7 @@ function noteMachines(kernel: KernelApi, journal: Journal, event: Event): void {
 }
 
 function noteRepeatedSteps(kernel: KernelApi, journal: Journal, event: Event): void {
-  const runState = (kernel.inspect("director")[0] as RunnerState | undefined)?.runState
+  const runState = runnerStateIn(kernel)?.runState
   for (const key of runState?.repeats.keys() ?? [])
     if (runState?.steps.get(key)?.at === event.at) addEntry(journal, { type: "step", key, ...originOf(event) })
 }
