@@ -15,6 +15,7 @@ import { latestEdition } from "../../src/teaching/practice/editions.ts"
 import { generateIncident } from "../../src/teaching/practice/incidents/generate.ts"
 import { planIncident } from "../../src/teaching/practice/incidents/plan.ts"
 import { readText } from "../../src/tooling/manual/sources.ts"
+import { readSaved } from "../../src/world/cluster/recording/read.ts"
 import { readScenarioFile, type ScenarioFile } from "../../src/world/cluster/scenario-file.ts"
 import type { Block, Checker } from "./blocks.ts"
 import { folderWith } from "./folder.ts"
@@ -119,6 +120,22 @@ function checkCause({ text }: Block): void {
   generateIncident(catalogue, planIncident(catalogue, { edition: latestEdition, level: 2, seed: 1 }, cause))
 }
 
+/** Reads an input as the last one of a recording, after as many commands as its number requires. */
+function checkInput({ text }: Block): void {
+  const input = JSON.parse(text) as { readonly at: number; readonly number: number; readonly after: JsonObject }
+  const earlier = Array.from({ length: input.number - 1 }, (_, i) => ({
+    at: input.at,
+    number: i + 1,
+    to: "laptop/terminal",
+    body: { type: "terminal/line", run: `earlier-${i}`, line: "true" },
+  }))
+  const inputs = [...earlier, input]
+  const recording = { version: 2, engine: "example", seed: 1, epochMicros: 0, topology: {}, inputs }
+  const read = readSaved({ recording, now: input.at })
+  if (!read.ok) throw new Error(read.error)
+  expect(read.value.branches[0]?.inputs.at(-1)).toHaveProperty("after", input.after)
+}
+
 export const fragmentCheckers: readonly Checker[] = [
   {
     name: "is valid in a scenario",
@@ -168,6 +185,11 @@ export const fragmentCheckers: readonly Checker[] = [
     name: "is a valid handlers.json",
     claims: ({ page, language }) => page === "monitoring" && language === "json",
     check: ({ text }) => expect(readHandlers(text)).not.toHaveProperty("error"),
+  },
+  {
+    name: "is a valid input of a recording",
+    claims: ({ page, language }) => page === "compatibility" && language === "json",
+    check: checkInput,
   },
   {
     name: "is valid PromQL",
