@@ -94,6 +94,7 @@ tracks:
   lessons:
   - 54-limits
   - 53-autoscaling
+  - 43-kubectl-scripts
   - 52-statefulsets
   - 55-helm
   - 56-kustomize
