@@ -94,5 +94,31 @@ test("a goal without a deadline does not pass before its fault has had time for 
   expect(judged.map(({ state }) => state)).toEqual(["passed", "passed"])
   const [recovers = 0, unharmed = 0] = judged.map(({ decidedAt = 0 }) => (decidedAt - startedAt) / 1e6)
   expect(recovers).toBeGreaterThan(102)
-  expect(Math.round(unharmed)).toBe(152)
+  expect(Math.round(unharmed)).toBe(62)
+})
+
+const crash = { name: "crash", at: "2s", fault: { kind: "NodeCrash", target: { names: ["node-2"] }, duration: "5s" } }
+const unharmed = { name: "unharmed", mode: "Eventually", since: "crash", expect: "node('node-1').ready == 'True'" }
+
+/** The state of the goal `unharmed` at the end of a run, and the second in which it was decided. */
+function verdictOf(fields: JsonObject): readonly [state: string | undefined, second: number] {
+  const script = validScript({ timeline: [crash], goals: [unharmed], ...fields })
+  const { startedAt = 0, goals } = runner.run(script, 1).scenarioRun
+  return [goals[0]?.state, Math.round(((goals[0]?.decidedAt ?? 0) - startedAt) / 1e6)]
+}
+
+test("a fault that repeats for ever delays a goal only by a minute from its first run", () => {
+  expect(verdictOf({ timeline: [{ ...crash, every: "20s" }] })).toEqual(["passed", 62])
+})
+
+test.each(["Passed", "Failed"])(
+  "a goal that still waits for its fault fails if the run is stopped as %s",
+  (verdict) => {
+    expect(verdictOf({ stopWhen: [{ when: "since('crash') >= duration('10s')", verdict }] })).toEqual(["failed", 12])
+  },
+)
+
+test("the wait for a fault ends with an experiment", () => {
+  const readouts = [{ label: "Pods", value: "pods().size()" }]
+  expect(verdictOf({ experiment: { duration: "20s", readouts } })).toEqual(["passed", 20])
 })

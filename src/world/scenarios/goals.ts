@@ -101,12 +101,10 @@ function advanceInvariant(
 }
 
 /**
- * Decides an undecided goal at the end of the run. An `Eventually` goal fails, unless it was only waiting for its fault.
- * The others are judged by the current value of their condition. An `Always` or `Never` goal that never opened passes.
+ * Decides an undecided goal at the end of the run. An `Eventually` goal fails, and the others are judged by the current
+ * value of their condition. An `Always` or `Never` goal that never opened passes.
  */
-export function finalizeGoal({ mode, within, stable }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
-  const isStable = state.holdsSince !== undefined && now >= plus(state.holdsSince, stable)
-  if (mode === "Eventually" && within === undefined && !state.broken && isStable) return decided(state, "passed", now)
+export function finalizeGoal({ mode }: Goal, state: GoalState, holds: Holds, now: Micros): GoalState {
   const isPassed =
     mode === "AtEnd"
       ? holds === true

@@ -317,7 +317,7 @@ function evaluateGoals(ctx: RunContext): void {
     const expects = result.holds ?? (ctx.reader.store ? undefined : "blind")
     const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(ctx, when) === true)
     const objection = expects === true ? objectionTo(ctx, goal) : undefined
-    const observedAt = faultObservedAt(runState, scenario.steps, goal)
+    const observedAt = faultObservedAt(runState, scenario, goal)
     const advanced = advanceGoal(goal, before, objection ? false : expects, context.now, observedAt)
     const feedback = objection ?? { why: reason ? textOf(ctx, reason.say) : "", evidence: "" }
     const after = withTest(ctx, goal, { ...advanced, ...feedback })

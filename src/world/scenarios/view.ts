@@ -247,7 +247,7 @@ function viewOf(
     ...viewGoal(
       runState,
       goal,
-      faultObservedAt(runState, scenario.steps, goal) !== undefined,
+      faultObservedAt(runState, scenario, goal) !== undefined,
       nextStepAt,
       isLessonScript(runState.script) ? viewOpeningStep(runState, scenario.steps, visible, goal.since) : undefined,
     ),
