@@ -76,13 +76,19 @@ export function ingressNotSimulated(ingress: ApiObject): readonly Gap[] {
   return [...ignored, ...unlimitedTries(ingress), ...pcrePaths(ingress)]
 }
 
-/** The names of the controller's ConfigMaps in its published manifests, its chart and minikube's add-on. */
-const controllerConfigMap = /(ingress-nginx|nginx-ingress)-controller$|^(nginx-configuration|(tcp|udp)-services)$/
+/** The name of the controller's ConfigMap in its published manifests, its chart and minikube's add-on. */
+const controllerName = /(ingress-nginx|nginx-ingress)-controller$/
+/** The controller's other ConfigMaps have names that a user might also choose. */
+const commonNames: readonly string[] = ["nginx-configuration", "tcp-services", "udp-services"]
+
+function belongsToController({ name, namespace, labels }: ConfigMap["metadata"]): boolean {
+  if (labels?.["app.kubernetes.io/name"] === "ingress-nginx" || controllerName.test(name)) return true
+  return namespace === "ingress-nginx" && commonNames.includes(name)
+}
 
 /** The keys of the ingress controller's ConfigMap, none of which has an effect. Other ConfigMaps have no such keys. */
 export function ingressSettingsNotSimulated({ metadata, data }: ConfigMap): readonly Gap[] {
-  const isLabelled = metadata.labels?.["app.kubernetes.io/name"] === "ingress-nginx"
-  if (!isLabelled && !controllerConfigMap.test(metadata.name)) return []
+  if (!belongsToController(metadata)) return []
   return Object.keys(data ?? {}).map((key) => {
     const instead = obeyed.includes(prefix + key) ? `, so give each Ingress the annotation ${prefix}${key}` : ""
     return { path: `data[${key}]`, why: `the ingress controller does not read its ConfigMap${instead}` }
