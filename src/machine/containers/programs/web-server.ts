@@ -27,7 +27,7 @@ import { createNeededFiles } from "./servers/needed-files.ts"
 import { acceptsHtml } from "./servers/sample-page.ts"
 import { newHandlerState, ServerProcess, type HandlerState } from "./servers/process.ts"
 import { serveFile, type DocumentRoot } from "./servers/static-files.ts"
-import { normalizePath } from "../files/filesystem.ts"
+import { normalizePath, parentOf } from "../files/filesystem.ts"
 import { compute } from "./usage.ts"
 import { competesForCpu, finishAt, type LightServer } from "../resources/cpu.ts"
 import { mayBind } from "../security.ts"
@@ -209,9 +209,19 @@ function documentRoot(config: ServerConfig, context: Context, root: string): Doc
   const { worker } = config.server
   // As in the real servers, ".." cannot lead above the root.
   const at = (path: string): string => root + normalizePath(path)
+  function isForbidden(path: string): boolean {
+    if (!worker) return false
+    const files = filesOf(context, config)
+    const { permissions } = filesOf(context, asWorker(config, worker))
+    if (files.isDirectory(path)) return permissions?.allows(path, "read") === false
+    if (files.size(path) !== undefined) return fileOf(context, asWorker(config, worker), path) === undefined
+    // Apache cannot tell that a file is missing from a directory that it may not search.
+    const directory = parentOf(path)
+    return files.isDirectory(directory) && permissions?.allows(directory, "execute") === false
+  }
   return {
     read: (path) => fileOf(context, worker ? asWorker(config, worker) : config, at(path)),
-    isForbidden: (path) => worker !== undefined && filesOf(context, config).size(at(path)) !== undefined,
+    isForbidden: (path) => isForbidden(normalizePath(at(path))),
     isDirectory: (path) => filesOf(context, config).isDirectory(at(path)),
     list: (path) => filesOf(context, config).list(at(path)),
   }

@@ -9,6 +9,7 @@ export type FileServerName = keyof typeof fileServers
 export interface DocumentRoot {
   /** Undefined if the file does not exist, or the server may not read it. */
   read(path: string): string | undefined
+  /** Whether the server may not read this file or directory, or may not search a directory above it. */
   isForbidden(path: string): boolean
   isDirectory(path: string): boolean
   list(path: string): readonly string[]
@@ -22,6 +23,8 @@ interface FileServer {
   readonly error: (status: ErrorStatus, method: string) => WebResponse
   /** Without it, every method is served like GET. */
   readonly methods?: readonly string[]
+  /** Whether it would run a .php file instead of sending it, and prefers index.php to index.html. */
+  readonly runsPhp?: true
 }
 
 const html = (status: number, lines: readonly string[]): WebResponse =>
@@ -99,7 +102,7 @@ const fileServers = {
   python,
   httpd,
   /** The Apache of the php image has `Options -Indexes`. */
-  php: { directory: () => apacheError(403), error: apacheError },
+  php: { directory: () => apacheError(403), error: apacheError, runsPhp: true },
   tomcat: { directory: () => tomcatError(404), error: tomcatError },
 } satisfies Readonly<Record<string, FileServer>>
 
@@ -111,18 +114,26 @@ function decoded(path: string): string {
   }
 }
 
+function indexOf({ runsPhp }: FileServer, root: DocumentRoot, directory: string): string {
+  const script = `${directory}index.php`
+  return runsPhp && root.read(script) !== undefined ? script : `${directory}index.html`
+}
+
 export function serveFile(name: FileServerName, root: DocumentRoot, request: WebRequest): WebResponse {
   const server: FileServer = fileServers[name]
   const { method = "GET" } = request
   if (server.methods?.includes(method) === false) return server.error(501, method)
   const [given, query] = splitTarget(request.path.replace(/#.*/, ""))
   const path = decoded(given)
-  const file = path.endsWith("/") ? `${path}index.html` : path
+  const file = path.endsWith("/") ? indexOf(server, root, path) : path
   const text = root.read(file)
+  if (text !== undefined && server.runsPhp && file.endsWith(".php"))
+    return http(501, "Orrery: running PHP is not simulated\n")
   if (text !== undefined) return http(200, text)
-  if (root.isForbidden(file)) return server.error(403, method)
+  if (!root.isDirectory(file) && root.isForbidden(file)) return server.error(403, method)
   if (!root.isDirectory(path)) return server.error(404, method)
   if (!path.endsWith("/")) return http(301, "", { location: `${given}/${query && `?${query}`}` })
+  if (root.isForbidden(path)) return server.error(403, method)
   const names = root.list(path).map((each) => (root.isDirectory(path + each) ? `${each}/` : each))
   return server.directory(path, names)
 }
