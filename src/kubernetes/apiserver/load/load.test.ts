@@ -32,7 +32,8 @@ test("a change costs more for each watcher", () => {
   expect(changeCost(6_000, 1_000).micros).toBeGreaterThan(100 * changeCost(6_000, 1).micros)
 })
 
-// The reference's figures are in docs/cluster/resources.md.
+// The reference's figures are in docs/cluster/resources.md. Its 600 Pods are 1.8 MB of JSON, or 3,000 bytes each.
+// `size` is an object's size in memory, which `bytesOfObject` estimates at about twice that for a Pod.
 test.each([
   { count: 600, size: 6_000, lists: 100, atOnce: 20, encoding: "streamed", measured: 130 },
   { count: 600, size: 6_000, lists: 100, atOnce: 20, encoding: "pretty", measured: 300 },
