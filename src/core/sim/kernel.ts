@@ -564,6 +564,7 @@ export class Kernel implements KernelApi {
       (event.incarnation !== 0 && event.incarnation !== actor.incarnation)
     )
       return this.#refuse(host, event)
+    if (slot === 0 && this.setup.fabric.needsAcknowledgement(event.body)) this.#acknowledge(host, event)
     this.tap?.arrived(event, host, actor)
     if (actor.condition === "hung") return hold(actor, event)
     if (actor.ignores?.includes(event.body.type)) return
@@ -577,6 +578,12 @@ export class Kernel implements KernelApi {
       if (slot !== undefined) return slot
     }
     return undefined
+  }
+
+  #acknowledge(host: Host, event: Event): void {
+    const stack = this.ownActor(host, 0)
+    assert(stack, "a host has a stack")
+    this.within(host, stack, (context) => this.setup.fabric.acknowledge(context, event))
   }
 
   #refuse(host: Host, event: Event): void {

@@ -425,6 +425,10 @@ export interface Fabric {
    * messages, or if the host's `stack` must first process the message in `refuse`.
    */
   bindingsOf(host: HostId, state: State, body: Body, stack: State): readonly string[]
+  /** Whether the host's stack must `acknowledge` this message if a process has bound its destination. */
+  needsAcknowledgement(body: Body): boolean
+  /** Tells the sender that a message has a receiver. The operating system does that even if the process is frozen. */
+  acknowledge(stack: Context, event: Event): void
   /**
    * Handles a message with no receiver on a live host. It rejects one for a closed port or an exited process, and
    * forwards one for another host.

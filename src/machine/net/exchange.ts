@@ -1,14 +1,17 @@
 import type { Json } from "../../core/base/json.ts"
 import { millis, seconds, type Micros } from "../../core/base/time.ts"
-import type { ActorId, Body, Context } from "../../core/sim/types.ts"
+import { hostOf, type ActorId, type Body, type Context } from "../../core/sim/types.ts"
 import { newFlow, type Endpoint } from "./host-network.ts"
 import type { LocalRequest } from "./local.ts"
 import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader, type Hop } from "./packet-header.ts"
 import { tapOf } from "./packet-tap.ts"
+import { fabricOf, latencyBetween } from "./places.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
 import type { NetError } from "./sockets.ts"
 import { routePacket } from "./routing.ts"
 import type { RoutingResult } from "./routing-result.ts"
+import { isPartitioned } from "./rules.ts"
+import { encapsulationFor, sendPacket } from "./vxlan.ts"
 import type { TlsHello, WebRequest } from "./web.ts"
 
 /**
@@ -41,7 +44,20 @@ export type PortPayload = TlsHello | WebRequest | ProtocolRequest
 export type PortResult = Extract<Body, { readonly type: "container/outcome" }>["result"]
 
 /** What a client sends in an exchange. The response has the same tag. */
-export type ExchangeRequest = PortPayload & { readonly tag: string }
+export type ExchangeRequest = PortPayload & {
+  readonly tag: string
+  /** Asks for an {@link ExchangeConnected}. A client needs it if its timeouts for connecting and reading differ. */
+  readonly wantsConnected?: true
+}
+
+/**
+ * Tells the client that the handshake has succeeded, so that the server may have its request. It comes again when a
+ * frozen server resumes.
+ */
+export interface ExchangeConnected {
+  readonly type: "exchange/connected"
+  readonly tag: string
+}
 
 /**
  * Sent to the client when an exchange is refused, reset or unreachable. A dropped exchange is never reported as failed,
@@ -89,7 +105,7 @@ export interface RetryOpen {
 
 declare module "../../core/sim/types.ts" {
   interface Messages {
-    exchange: ExchangeFailed | RetryOpen
+    exchange: ExchangeConnected | ExchangeFailed | RetryOpen
   }
 }
 
@@ -233,6 +249,23 @@ const stepOf = ({ host, now }: Context, to: Endpoint, chains: readonly string[])
   to,
   chains,
 })
+
+/**
+ * Sends {@link ExchangeConnected} from the host on which an exchange has found its listener. The request's journey
+ * already included the delays and losses of the SYN-ACK, so they do not apply again. Only a way back that is blocked
+ * stops the signal. Unlike in TCP, the server then has the request although the client never connects.
+ */
+export function reportConnected(stack: Context, { from, tag, passage }: Exchange): void {
+  const fabric = fabricOf(stack)
+  const host = hostOf(from)
+  const encapsulation = encapsulationFor(stack, host, passage.flow, passage.client)
+  const isCutOff = host !== stack.host && isPartitioned(fabric, stack.host, host)
+  if (isCutOff || encapsulation?.drop) return
+  const at = (stack.now + latencyBetween(fabric, stack.host, host).floor) as Micros
+  const body: ExchangeConnected = { type: "exchange/connected", tag }
+  // It has no flow, so that the trace of the request does not take it for the response.
+  sendPacket(stack, host, at, { for: from, incarnation: passage.incarnation, flow: 0, body }, encapsulation)
+}
 
 /** Sends the response to an exchange. */
 export function respondToExchange(

@@ -2,7 +2,7 @@ import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Table } from "../../core/base/table.ts"
 import type { Body, Context, Event, Fabric, HostId, State } from "../../core/sim/types.ts"
 import { isDatagram, forwardDatagram } from "./datagram.ts"
-import { isExchange, forwardExchange, resetExchange } from "./exchange.ts"
+import { isExchange, forwardExchange, reportConnected, resetExchange } from "./exchange.ts"
 import type { HostNetwork } from "./host-network.ts"
 import { isLocal, refuseLocally } from "./local.ts"
 import { isForwardedPacket, forwardFrame, forwardOpen } from "./forwarding.ts"
@@ -45,6 +45,8 @@ export function fabric(latencies: Latencies = defaultLatencies): Fabric {
     input: applyInput,
     join: (state, spec) => addPlace(state as FabricState, spec),
     bindingsOf,
+    needsAcknowledgement: (body) => isExchange(body) && body.wantsConnected === true,
+    acknowledge,
     refuse,
     ended,
   }
@@ -87,6 +89,10 @@ function bindingsOf(host: HostId, state: State, body: Body, stack: State): reado
   return network && !header.admitted && isFiltered(network, header.to.address)
     ? noBindings
     : bindingNamesOf(state as FabricState, host, header.to)
+}
+
+function acknowledge(stack: Context, { body }: Event): void {
+  if (isExchange(body)) reportConnected(stack, body)
 }
 
 /**

@@ -33,9 +33,18 @@ import {
 import { withRoutingLag } from "../routing-lag.ts"
 import { countEndpoints } from "./balancer.ts"
 import { certificateFor, fakeCertificate, redirectsToHttps } from "./tls.ts"
-import { answer, beginProxying, onFailure, onResolved, onResponse, onSynLost, onTimeout, page } from "./proxy.ts"
+import {
+  answer,
+  beginProxying,
+  onConnected,
+  onFailure,
+  onResolved,
+  onResponse,
+  onSynLost,
+  onTimeout,
+  page,
+} from "./proxy.ts"
 import type { Get, IngressState, RoutedRequest } from "./state.ts"
-import { checkConnection } from "./timeouts.ts"
 import { admitIngress } from "./admission.ts"
 import { asPlain, bodyBytesMax, type Ingress } from "./ingress.ts"
 import { publishedAddresses } from "./published-addresses.ts"
@@ -128,7 +137,7 @@ export const ingressNginx: Program<IngressState, ProcessConfig> = {
     if (body.type === "process/impaired") return void (state.failing = body.failing)
     if (body.type === "ingress/status") return updateStatuses(state, context)
     if (body.type === "ingress/late") return onTimeout(state, context, body)
-    if (body.type === "ingress/check") return checkConnection(context, state.config.address, body)
+    if (body.type === "exchange/connected") return onConnected(state, context, body)
     if (body.type === "container/outcome") return onResponse(state, context, body)
     if (body.type === "exchange/failed") return onFailure(state, context, body)
     if (body.type === "exchange/again") return onSynLost(state, context, body)

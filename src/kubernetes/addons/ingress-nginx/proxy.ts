@@ -1,7 +1,6 @@
 // Passes a request to the endpoints of its backend until one try ends it. The result is compared with a real nginx
 // in world/cluster/ingress-failures.test.ts.
 import { deepFreeze } from "../../../core/base/freeze.ts"
-import { plus } from "../../../core/base/time.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { respondToRequest, writeOutput, type Outcome } from "../../../machine/containers/programs/contract.ts"
 import {
@@ -11,7 +10,13 @@ import {
   type FailedTry,
 } from "../../../machine/containers/programs/nginx/next-upstream.ts"
 import { sendDatagram } from "../../../machine/net/datagram.ts"
-import { exchange, retryOpen, type ExchangeFailed, type RetryOpen } from "../../../machine/net/exchange.ts"
+import {
+  exchange,
+  retryOpen,
+  type ExchangeConnected,
+  type ExchangeFailed,
+  type RetryOpen,
+} from "../../../machine/net/exchange.ts"
 import { isPublicName, type DnsResponse } from "../../../machine/net/resolver.ts"
 import type { WebRequest, WebResponse } from "../../../machine/net/web.ts"
 import { affinityOf, withSessionCookie } from "./affinity.ts"
@@ -22,7 +27,7 @@ import { accessLine, clientOf, errorLine } from "./log.ts"
 import { countRequest } from "./metrics.ts"
 import { proxySettingsOf } from "./proxy-settings.ts"
 import type { Get, IngressState, ProxiedRequest, RoutedRequest } from "./state.ts"
-import { armTimeout, awaitResponse, cancelTimeout, type UpstreamTimeout } from "./timeouts.ts"
+import { armTimeout, cancelTimeout, type UpstreamTimeout } from "./timeouts.ts"
 
 export const page = (status: number, title: string): WebResponse => ({
   type: "http",
@@ -66,22 +71,21 @@ function send(state: IngressState, context: Context, number: number, proxied: Pr
   if (external && name !== undefined) {
     state.proxied.set(number, deepFreeze(proxied))
     sendDatagram(context, external.nameServer, 53, Object.freeze({ id: number, name, type: "A" }), state.config.address)
-    return armTimeout(context, number, "connect", plus(context.now, settings.connectMax))
+    return armTimeout(context, number, settings.connectMax)
   }
   const chosen = nextEndpoint(state, proxied)
   if (!chosen) return end(state, context, number, proxied, noEndpoints())
   const endpoint = { address: chosen.address, port: chosen.port }
   const tag = `${number}/${tried.length + 1}`
-  const readUntil = plus(context.now, settings.readMax)
-  state.proxied.set(number, deepFreeze({ ...proxied, readUntil, tried: [...tried, endpoint] }))
+  state.proxied.set(number, deepFreeze({ ...proxied, isConnected: false, tried: [...tried, endpoint] }))
   exchange(
     context,
     state.config.address,
     { protocol: "tcp", ...endpoint },
-    { type: "container/get", tag, path: route.path, ...forwarded(request) },
+    { type: "container/get", tag, path: route.path, ...forwarded(request), wantsConnected: true },
     request.passage?.steps !== undefined,
   )
-  awaitResponse(context, { number, tag, endpoint }, settings)
+  armTimeout(context, number, settings.connectMax)
 }
 
 export function onResolved(state: IngressState, context: Context, response: DnsResponse): void {
@@ -97,54 +101,47 @@ export function onResolved(state: IngressState, context: Context, response: DnsR
 interface CurrentTry {
   readonly number: number
   readonly proxied: ProxiedRequest
-  /** Whether the tag is that of the second connection, which timeouts.ts opens. */
-  readonly isCheck: boolean
 }
 
 /** Undefined if the tag is that of a try on which the controller has given up. */
 function currentTry(state: IngressState, tag: string): CurrentTry | undefined {
-  const [number, count, check] = tag.split("/")
+  const [number, count] = tag.split("/")
   const proxied = state.proxied.get(Number(number))
-  if (proxied?.tried.length !== Number(count)) return undefined
-  return { number: Number(number), proxied, isCheck: check !== undefined }
+  return proxied?.tried.length === Number(count) ? { number: Number(number), proxied } : undefined
 }
-
-const keepReading = (context: Context, { number, proxied }: CurrentTry): void =>
-  armTimeout(context, number, "read", proxied.readUntil ?? context.now)
 
 /** The socket of an abandoned try is closed, so its request never arrives late. */
 export function onSynLost(state: IngressState, context: Context, retry: RetryOpen): void {
-  const current = currentTry(state, retry.ask.tag)
-  if (!current) return
-  const { number, proxied, isCheck } = current
-  if (!isCheck)
-    state.proxied.set(number, deepFreeze({ ...proxied, readUntil: plus(context.now, proxied.settings.readMax) }))
-  retryOpen(context, retry)
+  if (currentTry(state, retry.ask.tag)) retryOpen(context, retry)
+}
+
+export function onConnected(state: IngressState, context: Context, { tag }: ExchangeConnected): void {
+  const current = currentTry(state, tag)
+  if (!current || current.proxied.isConnected) return
+  const { number, proxied } = current
+  state.proxied.set(number, deepFreeze({ ...proxied, isConnected: true }))
+  armTimeout(context, number, proxied.settings.readMax)
 }
 
 export function onResponse(state: IngressState, context: Context, { tag, result }: Outcome): void {
   const current = currentTry(state, tag)
   if (!current) return
-  const { number, proxied, isCheck } = current
-  if (isCheck) keepReading(context, current)
-  else if (result.type === "http") endTry(state, context, number, proxied, result.status, result)
+  const { number, proxied } = current
+  if (result.type === "http") endTry(state, context, number, proxied, result.status, result)
   else end(state, context, number, proxied, result)
 }
 
 export function onFailure(state: IngressState, context: Context, { tag, error }: ExchangeFailed): void {
   const current = currentTry(state, tag)
   if (!current) return
-  const { number, proxied, isCheck } = current
-  if (!isCheck) failTry(state, context, number, proxied, { why: error.code, wasConnected: error.code === "reset" })
-  // A server that is shutting down refuses new connections while it finishes its requests.
-  else if (error.code === "refused") keepReading(context, current)
+  failTry(state, context, current.number, current.proxied, { why: error.code, wasConnected: error.code === "reset" })
 }
 
-export function onTimeout(state: IngressState, context: Context, { number, phase }: UpstreamTimeout): void {
+export function onTimeout(state: IngressState, context: Context, { number }: UpstreamTimeout): void {
   const proxied = state.proxied.get(number)
   if (!proxied) return
   if (proxied.external?.candidates.length) end(state, context, number, proxied, noEndpoints())
-  else failTry(state, context, number, proxied, { why: "timeout", wasConnected: phase === "read" })
+  else failTry(state, context, number, proxied, { why: "timeout", wasConnected: proxied.isConnected === true })
 }
 
 function failTry(

@@ -29,8 +29,8 @@ export interface ProxiedRequest extends RoutedRequest {
   readonly settings: ProxySettings
   readonly external?: ExternalBackend
   readonly affinity?: Affinity
-  /** When the latest endpoint must have responded. */
-  readonly readUntil?: Micros
+  /** Whether the latest try has connected to its endpoint. */
+  readonly isConnected?: boolean
 }
 
 export interface IngressState {

@@ -23,6 +23,8 @@ export interface Call {
   readonly port: number
   readonly request?: WebRequest | ProtocolRequest | TextDatagram | { readonly type: "container/connect" }
   readonly limitMicros?: number
+  /** A separate limit for resolving and connecting. `limitMicros` then counts from the end of the handshake. */
+  readonly connectLimitMicros?: number
   /** Set by programs in Go, whose resolver behaves like glibc's in any image. */
   readonly ownResolver?: true
 }
@@ -60,7 +62,7 @@ export type CallResult = { readonly address: string } & (
       readonly type: "done"
       readonly response?: WebResponse | ProtocolReply | DnsReply | { readonly type: "said"; readonly text: string }
     }
-  | { readonly type: "failed"; readonly why: CallFailure; readonly synLost?: true }
+  | { readonly type: "failed"; readonly why: CallFailure; readonly wasConnected?: true }
 )
 
 /** The C library's number and message for a failed connection. */

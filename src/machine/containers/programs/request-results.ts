@@ -29,11 +29,8 @@ export interface RequestProgress {
    * codes.
    */
   readonly missed: readonly Pick<DnsResponse, "name" | "code">[]
-  /**
-   * Set once the SYN was retransmitted. A request travels with its SYN, so this is the only sign of a failed handshake,
-   * and it stays set if a later attempt gets through.
-   */
-  readonly synLost?: true
+  /** Set once the handshake has succeeded. Only a call with `connectLimitMicros` learns that. */
+  readonly wasConnected?: true
 }
 
 /** How a request of a command ended. */
@@ -64,7 +61,7 @@ export function formatOutcome(request: RequestProgress, end: RequestOutcome, wai
   return spec.path === "" ? portCheck(request, spec, end) : curl(spec, end, waitedMicros)
 }
 
-function resultOf({ address, spec, missed, synLost }: RequestProgress, end: RequestOutcome): CallResult {
+function resultOf({ address, spec, missed, wasConnected }: RequestProgress, end: RequestOutcome): CallResult {
   if (end.type === "resolved") return { type: "done", address, response: { ...end, type: "dns" } }
   const last = missed.at(-1)
   if (spec.type === "resolve" && end.type === "unresolved" && end.server !== undefined && last) {
@@ -73,7 +70,7 @@ function resultOf({ address, spec, missed, synLost }: RequestProgress, end: Requ
   }
   if (end.type === "unresolved" || (end.type === "late" && end.resolving))
     return { type: "failed", address, why: "unresolved" }
-  if (end.type === "late") return { type: "failed", address, why: "timeout", ...(synLost && { synLost }) }
+  if (end.type === "late") return { type: "failed", address, why: "timeout", ...(wasConnected && { wasConnected }) }
   if (end.type === "failed") return { type: "failed", address, why: end.why }
   const response = end.type === "got" ? end.result : undefined
   return {

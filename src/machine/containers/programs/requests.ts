@@ -76,7 +76,7 @@ export function requesterOf(body: Body): number | undefined {
   const tag =
     body.type === "exchange/again"
       ? body.ask.tag
-      : body.type === "exchange/failed" || body.type === "container/outcome"
+      : body.type === "exchange/connected" || body.type === "exchange/failed" || body.type === "container/outcome"
         ? body.tag
         : ""
   return tag.startsWith("request/") ? Number(tag.slice("request/".length)) : undefined
@@ -97,8 +97,8 @@ export function beginRequest(
 ): Request | CommandOutput {
   const known = spec.type === "resolve" ? undefined : addressOf(context, config, spec.host)
   const request = newRequest(context, process, spec, known ?? "")
-  if ("limitMicros" in spec && spec.limitMicros !== undefined)
-    armTimeout(context, process, request.question, spec.limitMicros)
+  const limitMicros = firstLimitOf(spec)
+  if (limitMicros !== undefined) armTimeout(context, process, request.question, limitMicros)
   if (known !== undefined) return connect(context, config, process, request)
   const resolver = resolverOf(filesOf(context, config))
   const isMusl = usesLibc(spec) && hasMusl(config)
@@ -106,6 +106,11 @@ export function beginRequest(
   const wantsOneType = spec.type === "resolve" && (spec.record !== undefined || parseAddress(spec.host) !== undefined)
   const aaaa = wantsOneType || !asksForAaaa(context) ? "never" : aaaaQueryOf(resolver, isMusl)
   return queryDns(context, config, process, { ...request, candidates, aaaa, isMusl })
+}
+
+function firstLimitOf(spec: RequestSpec): number | undefined {
+  if (spec.type === "resolve") return undefined
+  return spec.type === "call" ? (spec.connectLimitMicros ?? spec.limitMicros) : spec.limitMicros
 }
 
 const usesLibc = (spec: RequestSpec): boolean =>
@@ -197,8 +202,9 @@ export function onRequestEvent(
     // the same script, which has given up.
     if (body.dropped && body.dropped.at < request.startedAt) return request
     retryOpen(context, body)
-    return deepFreeze({ ...request, synLost: true })
+    return request
   }
+  if (body.type === "exchange/connected") return onConnected(context, process, request)
   if (body.type === "request/late")
     return ended(context, request, { type: "late", resolving: request.candidates.length > 0 })
   if (body.type === "request/dns")
@@ -224,6 +230,14 @@ export function onRequestEvent(
   if (passed) noteFlow(context, passed.flow, body.type === "exchange/failed" ? "refused" : "over")
   if (body.type === "exchange/failed") return ended(context, request, { type: "failed", why: body.error.code })
   return ended(context, request, { type: "got", result: body.result })
+}
+
+/** Replaces the limit for connecting by that for the response. */
+function onConnected(context: Context, process: number, request: Request): Request {
+  const { spec, question, wasConnected } = request
+  if (wasConnected || spec.type !== "call") return request
+  armTimeout(context, process, question, spec.limitMicros ?? connectMicros)
+  return deepFreeze({ ...request, wasConnected: true })
 }
 
 /** Cancels a request's timers. */
@@ -300,7 +314,7 @@ function send(
     cancelRequestTimers(context, process)
     return ended(context, request, { type: "addressed" })
   }
-  if (call.limitMicros === undefined) armTimeout(context, process, request.question, connectMicros)
+  if (firstLimitOf(call) === undefined) armTimeout(context, process, request.question, connectMicros)
   const to = { protocol: "tcp", address: request.address, port: call.port } as const
   if (call.request.type === "udp") {
     const payload = Object.freeze({ id: request.question, text: call.request.text })
@@ -311,6 +325,7 @@ function send(
       ...(isWebRequest(call.request) && { host: hostHeaderOf(call.host, call.port, call.request.tls) }),
       ...call.request,
       tag: `request/${process}`,
+      ...(call.connectLimitMicros !== undefined && { wantsConnected: true as const }),
     }
     exchange(context, config.address, to, body)
   }

@@ -16,15 +16,13 @@ const nonIdempotentMethods: readonly string[] = ["POST", "PATCH", "LOCK"]
 /** The status of a failed try. The client gets that of the last one. */
 export const statusOfFailure = ({ why }: FailedTry): number => (why === "timeout" ? 504 : 502)
 
-/** The failure in the words of the error log, without its phase. */
-export function failedCall({ why, wasConnected }: FailedTry): string {
+/** The failure in the words of the error log. */
+export function describeFailure({ why, wasConnected }: FailedTry): string {
   const { errno, text } = errnoOf(why)
   const call = wasConnected ? "recv() failed" : "connect() failed"
-  return `${why === "timeout" ? "upstream timed out" : call} (${errno}: ${text})`
+  const phase = wasConnected ? "reading response header from" : "connecting to"
+  return `${why === "timeout" ? "upstream timed out" : call} (${errno}: ${text}) while ${phase} upstream`
 }
-
-export const describeFailure = (failure: FailedTry): string =>
-  `${failedCall(failure)} while ${failure.wasConnected ? "reading response header from" : "connecting to"} upstream`
 
 /** Whether the words of `proxy_next_upstream` allow another try after a failure, or after a response with a status. */
 export function mayTryAgain(conditions: readonly string[], method: string, outcome: FailedTry | number): boolean {

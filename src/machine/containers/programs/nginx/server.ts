@@ -14,14 +14,7 @@ import { runEntrypoint } from "./entrypoint.ts"
 import { loadConfiguration, type Configuration, type Peer, type Scope } from "./configuration.ts"
 import { errorPage, route, serverFor, withErrorPage, withVariables, type Routed, type Visit } from "./routing.ts"
 import { commandLineOf } from "./tool.ts"
-import {
-  defaultConditions,
-  describeFailure,
-  failedCall,
-  mayTryAgain,
-  statusOfFailure,
-  type FailedTry,
-} from "./next-upstream.ts"
+import { defaultConditions, describeFailure, mayTryAgain, statusOfFailure, type FailedTry } from "./next-upstream.ts"
 import { openLogs, writeLog } from "./logs.ts"
 
 /** Without `resolve`, nginx resolves upstream hosts once, when it loads its configuration. */
@@ -44,13 +37,11 @@ interface Try {
   readonly routed: Proxied
   /** The server being tried, followed by the fallbacks. */
   readonly peers: readonly Peer[]
-  /** Set if the server is known to accept connections. */
-  readonly isReachable?: true
 }
 
 type Pending =
   | { readonly type: "lookup"; readonly loading: Loaded; readonly peer: Peer }
-  | (Try & { readonly type: "connect" | "proxy" })
+  | (Try & { readonly type: "proxy" })
 
 type Nginx = Server<Memory, Pending>
 
@@ -98,10 +89,10 @@ export const nginx: Handler<Memory, Pending> = {
     const turn = Object.hasOwn(turns, authority) ? (turns[authority] ?? 0) : 0
     server.tally({ ...server.memory, turns: { ...turns, [authority]: turn + 1 } })
     const first = turn % peers.length
-    beginTry(server, { request, routed, peers: [...peers.slice(first), ...peers.slice(0, first)] })
+    forward(server, { request, routed, peers: [...peers.slice(first), ...peers.slice(0, first)] })
   },
   called(server, pending, result) {
-    if (pending.type !== "lookup") return (pending.type === "connect" ? connected : proxied)(server, pending, result)
+    if (pending.type === "proxy") return proxied(server, pending, result)
     const { loading, peer } = pending
     if (result.type === "failed") return emergency(server, `host not found in upstream "${peer.text}" in ${peer.place}`)
     resolve(server, { ...loading, addresses: { ...loading.addresses, [peer.host]: result.address } })
@@ -217,27 +208,6 @@ function targetOf(server: Nginx, { peers }: Try): Pick<Call, "type" | "host" | "
   return { type: "call", host, port }
 }
 
-/** A call has a single timeout. If nginx's two differ, a connection of its own first tests the one for connecting. */
-function beginTry(server: Nginx, attempt: Try): void {
-  const { connectTimeoutMicros, readTimeoutMicros } = attempt.routed.scope
-  if (connectTimeoutMicros === readTimeoutMicros) return forward(server, attempt)
-  server.call(
-    {
-      ...targetOf(server, attempt),
-      limitMicros: delayOf(connectTimeoutMicros),
-      request: { type: "container/connect" },
-    },
-    { ...attempt, type: "connect" },
-  )
-}
-
-function connected(server: Nginx, attempt: Try, result: CallResult): void {
-  if (result.type === "done") forward(server, { ...attempt, isReachable: true })
-  // Behind a Service, the two connections can reach different Pods, and a refusal must not have two chances.
-  else if (result.why === "refused") forward(server, attempt)
-  else proxied(server, attempt, { ...result, synLost: true })
-}
-
 function forward(server: Nginx, attempt: Try): void {
   const { request, routed } = attempt
   const { scope, proxy, target } = routed
@@ -251,6 +221,7 @@ function forward(server: Nginx, attempt: Try): void {
   server.call(
     {
       ...targetOf(server, attempt),
+      connectLimitMicros: delayOf(scope.connectTimeoutMicros),
       limitMicros: delayOf(scope.readTimeoutMicros),
       request: {
         type: "container/get",
@@ -267,22 +238,20 @@ function forward(server: Nginx, attempt: Try): void {
   )
 }
 
-function proxied(server: Nginx, { request, routed, peers, isReachable }: Try, result: CallResult): void {
+function proxied(server: Nginx, { request, routed, peers }: Try, result: CallResult): void {
   const { scope } = routed
   const visit = visitOf(server, request)
   if (result.type === "done" && result.response?.type === "http")
     return finish(server, request, visit, { scope, response: result.response })
   const why = result.type === "failed" ? result.why : "reset"
-  const isSilent = result.type === "failed" && why === "timeout" && !result.synLost
-  const failure: FailedTry = { why, wasConnected: why === "reset" || isSilent }
+  const wasConnected = why === "reset" || (result.type === "failed" && result.wasConnected === true)
+  const failure: FailedTry = { why, wasConnected }
   const { host = "", port = 0 } = peers[0] ?? {}
   const upstream = `, upstream: "http://${result.address}:${port}${routed.target}"`
-  // A slow server and a machine that is off look the same to a simulated client, so the log then names no phase.
-  const message = isSilent && !isReachable ? failedCall(failure) : describeFailure(failure)
   if (why === "unresolved") logError(server, visit, `${host} could not be resolved (3: Host not found)`)
-  else logError(server, visit, message, upstream)
+  else logError(server, visit, describeFailure(failure), upstream)
   if (peers.length > 1 && mayTryAgain(defaultConditions, visit.method, failure))
-    return beginTry(server, { request, routed, peers: peers.slice(1) })
+    return forward(server, { request, routed, peers: peers.slice(1) })
   const failed = { scope, response: errorPage(statusOfFailure(failure), visit) }
   const virtual = serverFor(server.memory.loaded?.configuration.servers ?? [], visit)
   finish(server, request, visit, virtual ? withErrorPage(virtual, visit, workerFiles(server), failed) : failed)
