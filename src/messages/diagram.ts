@@ -1,8 +1,10 @@
+import { marks } from "./marks.ts"
 import { views } from "./views.ts"
 
 /** Text for the diagram: Pods, Services, unscheduled Pods, external hosts and filters. */
 export const diagram = {
   views,
+  marks,
   pod: {
     spoken: "{{name}}, Pod in {{namespace}}, {{where}}: {{status}}, {{ready}} containers ready.",
     on: "on {{node}}",

@@ -2,6 +2,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { NetworkFacts } from "./network.ts"
 import type { StageReport } from "../../teaching/why/request.ts"
 import type { Message } from "../../teaching/why/message.ts"
+import type { PodMarks } from "./marks.ts"
 import type { Seen } from "./knowledge.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import type { IncidentAlert, IncidentRecord, MetricsFacts, MetricsRequest } from "./metrics.ts"
@@ -187,7 +188,7 @@ export type Role =
   | "application"
 
 /** An API object, or a placeholder for one that is referred to and does not exist. */
-export interface GraphObject {
+export interface GraphObject extends PodMarks {
   readonly key: string
   readonly kind: string
   readonly namespace: string

@@ -20,6 +20,7 @@ import { seconds } from "../../core/base/time.ts"
 import type { EventFeed } from "../history/event-feed.ts"
 import { readerOfKernel } from "../../world/cluster/cluster-reader.ts"
 import { viewPodStrain } from "./metrics/metrics-view.on-demand.ts"
+import { MarkFeed } from "./marks/mark-feed.ts"
 import { MetricsFeed } from "./metrics/metrics-feed.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
@@ -48,6 +49,7 @@ export class DiagramFeed {
   readonly #viewRun: (kernel: Kernel) => ScenarioRunView | undefined
   readonly #historyFeed = new HistoryFeed()
   readonly #sequence = new SequenceTracer()
+  readonly #marks = new MarkFeed()
   readonly #other = new OtherBranch()
   /** The JSON of each part as it was last sent. */
   readonly #sent = new Map([
@@ -95,7 +97,12 @@ export class DiagramFeed {
     let otherBranch: Frame["otherBranch"]
     try {
       data = {
-        ...(await this.#compute(request, objectsChanged)),
+        ...this.#marks.add(await this.#compute(request, objectsChanged), {
+          kernel: this.#history.local.kernel,
+          objects: this.#objects,
+          request,
+          showsMachines: this.#showsMachines,
+        }),
         ...(request.parts.includes("history") && { history: await this.#viewHistory(request) }),
         ...this.#takeMetrics(request, wallMillis, isRunning),
         error: null,

@@ -31,6 +31,7 @@ import { SeenAge } from "../../../tools/knowledge/seen-age.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { StatusShape } from "../../../widgets/shape.tsx"
 import { HeartbeatAge, HeartbeatRing } from "../cards/heartbeat.tsx"
+import { Countdown, Steps } from "../cards/progress-spans.tsx"
 import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
 import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
@@ -145,6 +146,10 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
       return <StatusShape status={span.look} size={statusSize} />
     case "bar":
       return <Bar span={span} />
+    case "steps":
+      return <Steps span={span} />
+    case "countdown":
+      return <Countdown span={span} />
     case "ring":
       return <HeartbeatRing name={span.node} size={span.size} />
     case "heartbeat":

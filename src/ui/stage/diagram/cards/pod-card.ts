@@ -7,6 +7,7 @@ import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { loadGauge } from "./load-gauge.ts"
 import { detailRow, factRow, factSentences, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
+import { podMarkRows, podMarkSentences, shortStatus, withPodMarks } from "./pod-marks.ts"
 
 const iconSizes = [22, 20, 16, 16, 16]
 /** A narrower card leaves out its icon. A fact beside the name needs the room more. */
@@ -75,14 +76,14 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
   const { object, tags = [] } = appearance
   const { pod, detail } = object
   const problem = showsProblem ? object.problem : undefined
-  const frame = objectFrame({ ...appearance, object: { ...object, problem } })
+  const frame = withPodMarks(objectFrame({ ...appearance, object: { ...object, problem } }), object)
   const lead = icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity")
   const hasFactBeside = density.level >= level.tight && (display.facts.length > 0 || object.load !== undefined)
   const hasIcon =
     width >= iconWidthsMin[hasFactBeside ? "withFact" : "plain"] && (tags.length === 0 || density.level < level.tight)
   const card: Card = {
     ...frame,
-    description: sentences(appearance.description, factSentences(sheet, object)),
+    description: sentences(appearance.description, factSentences(sheet, object), podMarkSentences(sheet, object)),
     marks:
       problem === object.problem
         ? frame.marks
@@ -99,6 +100,7 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
     ...card,
     rows: [
       ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
+      ...podMarkRows(sheet, object, width - sheet.insetOf(card)),
       isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
       density.level < level.packed ? detailRow(sheet, factText(t, object.lastRestart), "plain") : [],
       problemRow(sheet, factText(t, problem)),
@@ -127,7 +129,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const { look, pod, revision, load } = object
   const names = namesOf(sheet, appearance)
   const legibleNames = names.slice(0, 2)
-  const state = statusOf(sheet, look, factText(t, object.status))
+  const state = statusOf(sheet, look, shortStatus(t, object))
   const shape = atEnd(statusOf(sheet, look, ""))
   const restarts =
     pod !== undefined && pod.restarts > 0 && phrase(badge(t("pod>restarts", { count: pod.restarts }), "quiet"))

@@ -1,4 +1,5 @@
 // What a card contains, as plain data. `typeset.ts` breaks it into lines, and `canvas/span.tsx` draws it.
+import type { Micros } from "../../../../core/base/time.ts"
 import type { Look } from "../../../../worker/protocol/diagram.ts"
 import type { Seen } from "../../../../worker/protocol/knowledge.ts"
 
@@ -92,7 +93,15 @@ export type Span =
     }
   | { readonly type: "status"; readonly look: Look }
   | BarSpan
-  /** These three follow the clock by themselves, so that time passes without a new layout. */
+  | { readonly type: "steps"; readonly step: number; readonly steps: number }
+  /** These follow the clock by themselves, so that time passes without a new layout. */
+  | {
+      readonly type: "countdown"
+      readonly until: Micros
+      readonly graceSeconds: number
+      readonly wording: "kill" | "left" | "bare"
+      readonly width: number
+    }
   | { readonly type: "ring"; readonly node: string; readonly size: number }
   | { readonly type: "heartbeat"; readonly node: string; readonly width: number; readonly size: number }
   | { readonly type: "seen"; readonly seen: Seen; readonly width: number }

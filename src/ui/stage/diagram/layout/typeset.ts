@@ -48,6 +48,9 @@ export function spanWidth(span: Span): number {
       return -spanGap
     case "log-entry":
       return 8
+    case "steps":
+      return 11 * span.steps - 1
+    case "countdown":
     case "heartbeat":
     case "seen":
       return span.width

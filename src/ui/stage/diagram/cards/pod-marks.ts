@@ -1,0 +1,24 @@
+// What a Pod's card shows of its kubelet's work, below its name and status.
+import type { Text } from "../../../../messages/format.ts"
+import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
+import type { Card, Row } from "../layout/content.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { factText, sentences } from "../scene.ts"
+import { progressRow, progressText } from "./pod-progress.ts"
+
+export const podMarkRows = (sheet: Sheet, { progress }: GraphObject, room: number): readonly Row[] => [
+  progressRow(sheet, progress, room),
+]
+
+export const podMarkSentences = ({ t }: Sheet, { progress }: GraphObject): string =>
+  sentences(progressText(t, progress))
+
+/** A starting Pod has a dashed frame, like one that is terminating. */
+export const withPodMarks = (frame: Omit<Card, "rows">, { progress }: GraphObject): Omit<Card, "rows"> =>
+  progress?.type === "starting" ? { ...frame, marks: [...(frame.marks ?? []), "dashed"] } : frame
+
+/** Before any container runs, the progress says more than "0/1", which would take a line of a narrow card. */
+export function shortStatus(t: Text, { status, look, progress }: GraphObject): string {
+  const words = factText(t, status)
+  return progress && look === "starting" ? words.replace(/ 0\/\d+$/, "") : words
+}
