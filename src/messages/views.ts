@@ -77,6 +77,7 @@ export const views = {
       nodes: "Nodes and their Pods",
       meters: "CPU and memory bars",
       agents: "Node agents",
+      probes: "Probes",
       workloads: "Workloads",
       replicasets: "ReplicaSets and Jobs",
       services: "Services",

@@ -2,7 +2,7 @@ import type { Micros } from "../../core/base/time.ts"
 import type { NetworkFacts } from "./network.ts"
 import type { StageReport } from "../../teaching/why/request.ts"
 import type { Message } from "../../teaching/why/message.ts"
-import type { PodMarks } from "./marks.ts"
+import type { MarkRequest, NodeMarks, PodMarks } from "./marks.ts"
 import type { Seen } from "./knowledge.ts"
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import type { IncidentAlert, IncidentRecord, MetricsFacts, MetricsRequest } from "./metrics.ts"
@@ -23,6 +23,7 @@ export interface DiagramRequest {
   readonly withImages?: boolean | undefined
   /** Whether objects have only their status, and no `problem`. The worker sets it from its policy. */
   readonly withoutCauses?: boolean | undefined
+  readonly marks?: MarkRequest | undefined
   readonly selection?: string | undefined
   /** The input whose messages the Sequence view shows; by default the latest change. */
   readonly action?: number | undefined
@@ -52,6 +53,8 @@ export interface DiagramData {
   /** The replicas that the visible workloads ask for. Sent for every view. */
   readonly desiredPods?: number
   readonly graph?: ObjectGraph
+  /** How often each drawn probe has run. It is not in the graph, so that a probe needs no new layout. */
+  readonly probeRuns?: Readonly<Record<string, number>>
   readonly etcd?: EtcdView
   readonly controlPlane?: ControlPlaneView
   readonly pod?: PodDetail | null
@@ -317,6 +320,8 @@ export interface ObjectGraph {
   readonly allocation: Readonly<
     Record<string, { readonly cpu: Allocation; readonly memory: Allocation; readonly disks?: readonly string[] }>
   >
+  /** By node name. */
+  readonly nodeMarks?: Readonly<Record<string, NodeMarks>>
   /** How many objects were left out because there are too many to draw. */
   readonly omitted: number
   /** How many healthy objects of the cluster's own components were listed, but are not drawn. */

@@ -25,6 +25,59 @@ export interface Stopping {
 
 export type PodProgress = Starting | Stopping
 
+export interface ProbeMark {
+  /** Its key in `probeRuns`. */
+  readonly id: string
+  readonly kind: "startup" | "readiness" | "liveness"
+  /** Set if the Pod has several. */
+  readonly container?: string
+  /** "notYet": it fails, as is normal while a container starts. */
+  readonly state: "notRun" | "notYet" | "passing" | "failing"
+  /** How many probes in a row had that result, up to the number at which the kubelet acts. */
+  readonly streak?: { readonly times: number; readonly threshold: number }
+}
+
 export interface PodMarks {
   readonly progress?: PodProgress
+  readonly probes?: readonly ProbeMark[]
 }
+
+export interface RejectionReason {
+  readonly say:
+    | "cpu"
+    | "memory"
+    | "pods"
+    | "taint"
+    | "cordoned"
+    | "labels"
+    | "affinity"
+    | "antiAffinity"
+    | "spread"
+    | "topologyLabel"
+    | "port"
+    | "volumeElsewhere"
+    | "noVolume"
+    | "volumeCount"
+    | "claimInUse"
+    | "other"
+  /** The scheduler's own words, for "other". */
+  readonly text?: string
+}
+
+/** Why the scheduler ruled a node out for some of the Pods that are waiting. */
+export interface NodeRejection {
+  /** The names of their workloads. */
+  readonly workloads: readonly string[]
+  readonly reasons: readonly RejectionReason[]
+}
+
+export interface NodeMarks {
+  readonly isHeartbeatLate?: true
+  readonly rejections?: readonly NodeRejection[]
+}
+
+/** The marks of a part that was picked are all drawn. Where every part is shown, only its faults are. */
+export type MarkScope = "all" | "faults"
+
+/** By the part of the diagram. One that is hidden has no entry. */
+export type MarkRequest = Readonly<Partial<Record<"probes", MarkScope>>>

@@ -229,13 +229,13 @@ export class DiagramFeed {
     })
   }
 
-  async #otherBranch({ parts, otherBranch, hiddenNamespaces }: DiagramRequest): Promise<Frame["otherBranch"]> {
+  async #otherBranch(request: DiagramRequest): Promise<Frame["otherBranch"]> {
+    const { parts, otherBranch } = request
     if (!("branch" in this.#history)) return undefined
     const { branches, branch: current } = this.#history
     const other = branches.find(({ id }) => id === otherBranch && id !== current.id)
     // The History view shows the whole of the other branch, and needs no copy in lockstep.
-    if (other && !parts.includes("history"))
-      return this.#other.view(this.#history, other.id, hiddenNamespaces, this.#turn)
+    if (other && !parts.includes("history")) return this.#other.view(this.#history, other.id, request, this.#turn)
     this.#other.close()
     return undefined
   }

@@ -1,10 +1,12 @@
 import { deliveryFacts } from "./graph/delivery.ts"
 import { etcdSnapshot, isReplacedSince, etcdRevision } from "../../world/cluster/observe.ts"
 import { localOf, type History } from "../history/history.ts"
+import type { DiagramRequest } from "../protocol/diagram.ts"
 import type { OtherBranchView } from "../protocol/protocol.ts"
 import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { MarkFeed } from "./marks/mark-feed.ts"
 import { ObjectTracker } from "./object-changes.ts"
 
 const eventsPerTurn = 500
@@ -26,17 +28,18 @@ export class OtherBranch {
   async view(
     history: History,
     branch: number,
-    hiddenNamespaces: readonly string[],
+    request: DiagramRequest,
     turn: () => Promise<void>,
   ): Promise<OtherBranchView | undefined> {
     const { now } = history
+    const { hiddenNamespaces } = request
     if (this.#copy?.branch !== branch || this.#copy.engine.now > now) {
       this.close()
       const objects = new ObjectTracker(history.local.kernel.setup.epochMicros)
       this.#copy = { branch, engine: await history.scratch(branch, now, turn), objects, revision: 0, shown: "" }
     }
     const copy = this.#copy
-    const shown = [now, ...hiddenNamespaces].join()
+    const shown = JSON.stringify([now, hiddenNamespaces, request.marks])
     if (copy.shown === shown) return undefined
     copy.shown = shown
     const { engine, objects } = copy
@@ -54,10 +57,13 @@ export class OtherBranch {
       hosts: await engine.machines(),
       nodes: objects.nodeViews(),
       traffic: (await engine.takeUpdates([])).traffic,
-      diagram: {
-        graph: viewGraph(objects, hiddenNamespaces, {}, { delivery: deliveryFacts(kernel) }),
-        etcd: viewEtcd(kernel),
-      },
+      diagram: new MarkFeed().add(
+        {
+          graph: viewGraph(objects, hiddenNamespaces, {}, { delivery: deliveryFacts(kernel) }),
+          etcd: viewEtcd(kernel),
+        },
+        { kernel, objects, request, showsMachines: true },
+      ),
     }
   }
 

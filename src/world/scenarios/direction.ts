@@ -6,6 +6,7 @@ export const diagramParts = [
   "nodes",
   "meters",
   "agents",
+  "probes",
   "workloads",
   "replicasets",
   "services",

@@ -6,6 +6,7 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { useDirection, useDisplay } from "./direction.ts"
 import { useHistoryRange } from "./history/use-history-range.ts"
+import { markRequestOf } from "./mark-request.ts"
 import { usePlacement } from "./placement.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import type { DiagramView } from "../../../teaching/lessons/contract.ts"
@@ -51,6 +52,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const withoutPods = useIsLarge() && view === "cluster"
   const include = useDirection(useShallow(({ display }) => display.include))
   const withImages = useDirection(({ display }) => display.facts.includes("images"))
+  const marks = useDirection(useShallow(({ display }) => markRequestOf(display)))
   const historyRange = useHistoryRange()
   const metrics = useMetricsRequest()
   useEffect(
@@ -62,6 +64,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
         include,
         withoutPods,
         withImages,
+        marks,
         selection,
         action,
         otherBranch,
@@ -75,6 +78,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
       include,
       withoutPods,
       withImages,
+      marks,
       selection,
       action,
       otherBranch,

@@ -1,40 +1,42 @@
-import type { Kernel } from "../../../core/sim/kernel.ts"
 import { isSyncing } from "../../../kubernetes/kubelet/pod-workers/observe.ts"
-import type { DiagramData, DiagramRequest, ObjectGraph } from "../../protocol/diagram.ts"
-import type { ObjectTracker } from "../object-changes.ts"
-import { machinesOf } from "./machines.ts"
-import { viewMarks, withMarks } from "./marks.ts"
+import { hasUnsettledProbe } from "../../../kubernetes/kubelet/prober/observe.ts"
+import type { DiagramData, ObjectGraph } from "../../protocol/diagram.ts"
+import { machinesOf, type Machine } from "./machines.ts"
+import { viewMarks, withMarks, type MarkSources } from "./marks.ts"
 
-interface FrameSources {
-  readonly kernel: Kernel
-  readonly objects: ObjectTracker
-  readonly request: DiagramRequest
+interface FrameSources extends Omit<MarkSources, "machines"> {
   readonly showsMachines: boolean
 }
 
+const isBusy = ({ kubelet }: Machine): boolean =>
+  kubelet !== undefined && (isSyncing(kubelet) || hasUnsettledProbe(kubelet.state))
+
 /**
  * Adds the marks to the graph. They change while no object does, as when an image has been pulled, so the feed keeps the
- * last graph and marks it again. In an idle cluster it does that only when the graph is new anyway.
+ * last graph and marks it again. In an idle cluster it does that only when the graph is new anyway, which is every few
+ * simulated seconds.
  */
 export class MarkFeed {
   #graph: ObjectGraph | undefined
   /** The JSON of the last marks. */
   #sent = ""
-  #wasBusy = false
+  /** Whether the marks may have changed by the next frame, whatever the kubelets are doing then. */
+  #isUnsettled = false
 
-  add(data: DiagramData, { kernel, objects, request, showsMachines }: FrameSources): DiagramData {
+  add(data: DiagramData, { showsMachines, ...sources }: FrameSources): DiagramData {
+    const { kernel, request } = sources
     this.#graph = request.parts.includes("graph") ? (data.graph ?? this.#graph) : undefined
     if (!this.#graph) return data
     const readsMachines = showsMachines && !request.withoutCauses && !request.withoutPods
     const machines = readsMachines ? machinesOf(kernel) : undefined
-    const isBusy = [...(machines?.values() ?? [])].some(({ kubelet }) => kubelet && isSyncing(kubelet))
-    const mayHaveChanged = isBusy || this.#wasBusy
-    this.#wasBusy = isBusy
-    if (!data.graph && !mayHaveChanged) return data
-    const marks = viewMarks(this.#graph, { kernel, objects, machines })
+    const hasWork = [...(machines?.values() ?? [])].some(isBusy)
+    if (!data.graph && !hasWork && !this.#isUnsettled) return data
+    const { probeRuns, ...marks } = viewMarks(this.#graph, { ...sources, machines })
+    const hasLateNode = Object.values(marks.nodes).some(({ isHeartbeatLate }) => isHeartbeatLate)
+    this.#isUnsettled = hasWork || hasLateNode || Object.keys(probeRuns).length > 0
     const json = JSON.stringify(marks)
-    if (!data.graph && json === this.#sent) return data
+    const isNew = data.graph !== undefined || json !== this.#sent
     this.#sent = json
-    return { ...data, graph: withMarks(this.#graph, marks) }
+    return { ...data, probeRuns, ...(isNew && { graph: withMarks(this.#graph, marks) }) }
   }
 }

@@ -1,14 +1,18 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import type { GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
-import type { PodMarks } from "../../protocol/marks.ts"
+import type { DiagramRequest, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { NodeMarks, PodMarks } from "../../protocol/marks.ts"
 import type { ObjectTracker } from "../object-changes.ts"
+import { isHeartbeatLate } from "./late-heartbeats.ts"
 import type { Machine } from "./machines.ts"
+import { podProbes } from "./pod-probes.ts"
 import { podProgress } from "./pod-progress.ts"
+import { rejectionsByNode, type WaitingPod } from "./rejections.ts"
 
 export interface MarkSources {
   readonly kernel: Kernel
   readonly objects: ObjectTracker
+  readonly request: DiagramRequest
   /** Undefined if the run hides causes or the machines' real state. */
   readonly machines: ReadonlyMap<string, Machine> | undefined
 }
@@ -16,28 +20,51 @@ export interface MarkSources {
 /** The marks of a graph's cards. A card without any is not listed. */
 export interface Marks {
   readonly pods: Readonly<Record<string, PodMarks>>
+  readonly nodes: Readonly<Record<string, NodeMarks>>
+  readonly probeRuns: Readonly<Record<string, number>>
 }
 
-export function viewMarks(graph: ObjectGraph, { kernel, objects, machines }: MarkSources): Marks {
+export function viewMarks(graph: ObjectGraph, sources: MarkSources): Marks {
+  const { kernel, objects, request, machines } = sources
   const pods: Record<string, PodMarks> = {}
+  const probeRuns: Record<string, number> = {}
+  const waiting: WaitingPod[] = []
   for (const card of graph.objects) {
     const pod = card.role === "pod" ? (objects.all.get(card.key) as Pod | undefined) : undefined
     if (!pod) continue
+    if (!pod.spec.nodeName && card.look !== "terminating") waiting.push({ card, pod })
     const machine = machines?.get(pod.spec.nodeName ?? "")
     const progress = podProgress(card, pod, machine, kernel)
-    if (progress) pods[card.key] = { progress }
+    const probes = machine && request.marks?.probes ? podProbes(card, pod, machine, request.marks.probes) : []
+    for (const { mark, runs } of probes) probeRuns[mark.id] = runs
+    const marks: PodMarks = {
+      ...(progress && { progress }),
+      ...(probes.length > 0 && { probes: probes.map(({ mark }) => mark) }),
+    }
+    if (Object.keys(marks).length > 0) pods[card.key] = marks
   }
-  return { pods }
+  return { pods, probeRuns, nodes: request.withoutPods ? {} : nodeMarks(sources, waiting) }
 }
 
-export const withMarks = (graph: ObjectGraph, { pods }: Marks): ObjectGraph => ({
+function nodeMarks({ kernel, objects, machines }: MarkSources, waiting: readonly WaitingPod[]): Marks["nodes"] {
+  const nodes: Record<string, NodeMarks> = {}
+  for (const [name, rejections] of rejectionsByNode(kernel, machines ? waiting : [])) nodes[name] = { rejections }
+  for (const node of objects.nodeViews())
+    if (isHeartbeatLate(node, kernel.now)) nodes[node.name] = { ...nodes[node.name], isHeartbeatLate: true }
+  return nodes
+}
+
+export const withMarks = (graph: ObjectGraph, { pods, nodes }: Omit<Marks, "probeRuns">): ObjectGraph => ({
   ...graph,
   objects: graph.objects.map((card) => markedCard(card, pods[card.key])),
+  nodeMarks: nodes,
 })
 
 function markedCard(card: GraphObject, marks: PodMarks | undefined): GraphObject {
   if (!marks) return card
   const say = typeof card.detail === "object" ? card.detail.say : undefined
-  const isRepeated = marks.progress !== undefined && (say === "readinessFailing" || say === "initialising")
+  const showsReadiness = marks.probes?.some(({ kind }) => kind === "readiness")
+  const isRepeated =
+    (say === "initialising" && marks.progress) || (say === "readinessFailing" && (marks.progress ?? showsReadiness))
   return { ...card, ...marks, ...(isRepeated && { detail: undefined }) }
 }

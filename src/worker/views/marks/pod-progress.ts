@@ -34,7 +34,8 @@ export function podProgress(
   return { type: "starting", ...reached, step: stepOf[reached.stage], steps: hasProbes ? 3 : 2 }
 }
 
-const lastingContainers = ({ spec }: Pod): readonly Container[] => [
+/** The containers that can have probes. */
+export const lastingContainers = ({ spec }: Pod): readonly Container[] => [
   ...(spec.initContainers ?? []).filter(isSidecar),
   ...spec.containers,
 ]
@@ -42,17 +43,21 @@ const lastingContainers = ({ spec }: Pod): readonly Container[] => [
 const activityOf = ({ host, kubelet }: Machine, pod: Pod): WorkerActivity | undefined =>
   kubelet && workerActivityOf(host, kubelet, kubeletUidOf(pod))
 
+/** A Pod that became unready after this container started has been ready, so it is failing and not starting. */
+export function hasBeenReady(pod: Pod, container: Container): boolean {
+  const unreadySince = pod.status.conditions?.find(({ type }) => type === "ContainersReady")?.lastTransitionTime ?? ""
+  return unreadySince > (statusOf(pod, container)?.state?.running?.startedAt ?? "")
+}
+
 type Reached = Pick<Starting, "stage" | "container">
 
 /** The stages in which a container runs, which the Pod's status shows. */
 function reportedStage(pod: Pod): Reached | undefined {
   const init = pod.spec.initContainers?.find((each) => !isSidecar(each) && statusOf(pod, each)?.state?.running)
   if (init) return { stage: "init", container: init.name }
-  const unreadySince = pod.status.conditions?.find(({ type }) => type === "ContainersReady")?.lastTransitionTime ?? ""
   for (const container of lastingContainers(pod)) {
     const { state, started, ready } = statusOf(pod, container) ?? {}
-    // A container that became unready after it started has been ready, so it is failing and not starting.
-    if (!state?.running || ready || unreadySince > (state.running.startedAt ?? "")) continue
+    if (!state?.running || ready || hasBeenReady(pod, container)) continue
     if (container.startupProbe && !started) return { stage: "startupProbe" }
     if (container.readinessProbe) return { stage: "readinessProbe" }
   }

@@ -1,6 +1,7 @@
 import {
   ArrowDown,
   ArrowUp,
+  Ban,
   Box,
   CalendarClock,
   Cloud,
@@ -30,7 +31,8 @@ import { act } from "../../../cluster/engine/connection.ts"
 import { SeenAge } from "../../../tools/knowledge/seen-age.tsx"
 import { useText } from "../../../widgets/text.ts"
 import { StatusShape } from "../../../widgets/shape.tsx"
-import { HeartbeatAge, HeartbeatRing } from "../cards/heartbeat.tsx"
+import { HeartbeatAge, HeartbeatRing, HeartbeatSilence } from "../cards/heartbeat.tsx"
+import { ProbeResults } from "../cards/probe-span.tsx"
 import { Countdown, Steps } from "../cards/progress-spans.tsx"
 import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
 import { spanWidth, statusSize } from "../layout/typeset.ts"
@@ -47,6 +49,7 @@ const icons: Readonly<Record<IconName, LucideIcon>> = {
   disk: HardDrive,
   key: FileKey,
   warning: TriangleAlert,
+  refused: Ban,
   up: ArrowUp,
   down: ArrowDown,
   etcd: Database,
@@ -150,6 +153,10 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
       return <Steps span={span} />
     case "countdown":
       return <Countdown span={span} />
+    case "probe":
+      return <ProbeResults span={span} />
+    case "silence":
+      return <HeartbeatSilence name={span.node} />
     case "ring":
       return <HeartbeatRing name={span.node} size={span.size} />
     case "heartbeat":

@@ -3,6 +3,7 @@ import type { ReactNode } from "react"
 import type { NodeView } from "../../../../worker/protocol/protocol.ts"
 import { useText } from "../../../widgets/text.ts"
 import { ageText } from "../../../platform/time.ts"
+import { textSizeMin } from "../layout/density.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { useScene } from "../scene.ts"
 
@@ -76,6 +77,22 @@ export function HeartbeatAge({ name, width, size }: AgeProps): ReactNode {
       data-testid={`heartbeat-${name}`}
     >
       · {shown ?? forms[0]}
+    </span>
+  )
+}
+
+/** How long a node has sent no heartbeat. Until its grace period ends, it counts towards that. */
+export function HeartbeatSilence({ name }: { readonly name: string }): ReactNode {
+  const t = useText()
+  const words = useScene(({ nodes, now }) => {
+    const { lastHeartbeatAt = now, graceMicros = 0 } = nodes.get(name) ?? {}
+    const silence = Math.max(0, now - lastHeartbeatAt)
+    if (silence > graceMicros) return ageText(silence).replace(/(?<= min) .*/, "")
+    return t("marks>heartbeat>count", { seconds: Math.floor(silence / 1_000_000), grace: graceMicros / 1_000_000 })
+  })
+  return (
+    <span className="font-medium text-problem" style={{ fontSize: textSizeMin }} data-testid={`silence-${name}`}>
+      {words}
     </span>
   )
 }

@@ -1,5 +1,6 @@
 // The parts of a worker's group, above and below its Pods.
 import type { HeldImage, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
+import type { NodeMarks } from "../../../../worker/protocol/marks.ts"
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import { statusMessage } from "../../../widgets/shape.tsx"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
@@ -14,12 +15,14 @@ import { shortTaintText } from "../taints.ts"
 import { machineFault } from "./machine-cards.ts"
 import { seenSpan, terminatingPhrase } from "./object-card.ts"
 import { imageRow } from "./image-row.ts"
+import { nodeMarkRows, nodeMarkSentences } from "./node-marks.ts"
 
 export interface Worker {
   readonly host: HostView
   readonly node: NodeView | undefined
   readonly allocation: ObjectGraph["allocation"][string] | undefined
   readonly images?: readonly HeldImage[] | undefined
+  readonly marks?: NodeMarks | undefined
   /** Its heading has the button that adds a node to the zone. */
   readonly isFirstOfZone: boolean
   /** Its Node is being deleted. */
@@ -37,7 +40,7 @@ export const oneLineWidthMin = 190
 /** The node's name, zone and status. Its height does not depend on the status, so the Pods below it stay in place. */
 export function nodeHeading(
   sheet: Sheet,
-  { host, node, isFirstOfZone, isRemoved, isTerminating }: Worker,
+  { host, node, marks, isFirstOfZone, isRemoved, isTerminating }: Worker,
   width: number,
 ): Card {
   const { t, density, display } = sheet
@@ -51,6 +54,7 @@ export function nodeHeading(
     ? `${host.name}: ${t("views>cluster>removed")}.`
     : sentences(
         describeNode(t, host, node),
+        nodeMarkSentences(t, marks),
         isTerminating && t(statusMessage("terminating")),
         node?.unschedulable && t("diagram>cordoned"),
         display.facts.includes("ips") && `${t("views>card>name>ips")} ${host.address}`,
@@ -112,7 +116,7 @@ const statusTaint = /^node\.(cloudprovider\.)?kubernetes\.io\/(unreachable|not-r
 /** The machine's real state, what that means for its Pods (`note`), the node's taints and disks, and its agents. */
 export function nodeFooter(
   sheet: Sheet,
-  { host, node, allocation, images, isRemoved, isTerminating }: Worker,
+  { host, node, marks, allocation, images, isRemoved, isTerminating }: Worker,
   note = "",
 ): Card {
   const { t, density } = sheet
@@ -149,6 +153,7 @@ export function nodeFooter(
     id: `footer:${host.name}`,
     frame: "none",
     rows: [
+      ...nodeMarkRows(sheet, host.name, marks),
       row(
         node?.seen && phrase(seenSpan(t, node.seen)),
         isRemoved ? phrase(badge(t("views>cluster>removed"), "fault", "off")) : machineFault(sheet, host),

@@ -2,16 +2,19 @@
 import type { Text } from "../../../../messages/format.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import type { Card, Row } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
+import { probeRow, probeText } from "./pod-probes.ts"
 import { progressRow, progressText } from "./pod-progress.ts"
 
-export const podMarkRows = (sheet: Sheet, { progress }: GraphObject, room: number): readonly Row[] => [
+export const podMarkRows = (sheet: Sheet, { progress, probes = [] }: GraphObject, room: number): readonly Row[] => [
   progressRow(sheet, progress, room),
+  ...(sheet.showsDetail("probes", level.dense) ? probes.map((probe) => probeRow(sheet, probe, room)) : []),
 ]
 
-export const podMarkSentences = ({ t }: Sheet, { progress }: GraphObject): string =>
-  sentences(progressText(t, progress))
+export const podMarkSentences = ({ t }: Sheet, { progress, probes = [] }: GraphObject): string =>
+  sentences(progressText(t, progress), ...probes.map((probe) => probeText(t, probe)))
 
 /** A starting Pod has a dashed frame, like one that is terminating. */
 export const withPodMarks = (frame: Omit<Card, "rows">, { progress }: GraphObject): Omit<Card, "rows"> =>

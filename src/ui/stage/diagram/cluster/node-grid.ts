@@ -36,6 +36,7 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
       node: nodes.get(host.name),
       allocation: graph.allocation[host.name],
       images: graph.images?.[host.name],
+      marks: graph.nodeMarks?.[host.name],
       isTerminating: graph.terminating?.includes(`nodes/${host.name}`),
       isFirstOfZone: zones.size < zones.add(host.zone).size,
     }))

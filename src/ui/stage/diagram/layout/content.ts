@@ -14,6 +14,7 @@ export type IconName =
   | "disk"
   | "key"
   | "warning"
+  | "refused"
   | "up"
   | "down"
   | "etcd"
@@ -101,6 +102,13 @@ export type Span =
       readonly graceSeconds: number
       readonly wording: "kill" | "left" | "bare"
       readonly width: number
+    }
+  | { readonly type: "silence"; readonly node: string; readonly width: number }
+  | {
+      readonly type: "probe"
+      readonly id: string
+      readonly results: readonly ("passed" | "failed" | "open")[]
+      readonly isFailing: boolean
     }
   | { readonly type: "ring"; readonly node: string; readonly size: number }
   | { readonly type: "heartbeat"; readonly node: string; readonly width: number; readonly size: number }

@@ -16,6 +16,7 @@ const heavyTones: ReadonlySet<Tone> = new Set(["name", "label", "problem"])
 export const spanGap = 4
 export const phraseGap = 6
 export const statusSize = 12
+export const probePitch = 10
 /** A longer text, such as a runtime's error, ends in an ellipsis. A name may take more lines. */
 const linesMaxOf = (spans: readonly Span[]): number =>
   spans.some((span) => span.type === "text" && span.tone === "name") ? 10 : 4
@@ -50,7 +51,10 @@ export function spanWidth(span: Span): number {
       return 8
     case "steps":
       return 11 * span.steps - 1
+    case "probe":
+      return probePitch * span.results.length
     case "countdown":
+    case "silence":
     case "heartbeat":
     case "seen":
       return span.width
