@@ -34,6 +34,12 @@ export class AwaitedCommands {
     return this.#hadEnded.get(input) ? this.#outcomes?.actions[input.number] : undefined
   }
 
+  /** Whether the command had ended by the saved moment, and so possibly before `input`, in whichever shell that was. */
+  mayHaveEndedBefore({ number }: Input, command: RunningCommand): boolean {
+    const getsLaterInput = (this.#lastInputTo.get(command.run) ?? 0) >= number
+    return !getsLaterInput && this.#hadEnded.get(command.input) === true
+  }
+
   /** Whether the command had probably ended when the user entered `input`. */
   hadEndedBefore(input: Input, command: RunningCommand): boolean {
     const { number, body } = input

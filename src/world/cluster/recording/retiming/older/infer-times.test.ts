@@ -153,3 +153,9 @@ test("an input that a later release added waits only for its own milestones", ()
   expect(timesOf(recording([slow, next, ...later({ commands: [3] })], 12))).toEqual([1, 6, 14, 19, 20])
   expect(timesOf(recording([slow, next, ...later({})], 12))).toEqual([1, 6, 14, 15, 16])
 })
+
+test("an input waits for a command of another shell only if an outcome needs that", () => {
+  const slow: Action = [1, line("sleep 5; touch done", "first")]
+  expect(timesOf(recording([slow, [2, line("cat done", "second")]], 9, succeeded(1, 2)))).toEqual([1, 6, 13])
+  expect(timesOf(recording([slow, [2, line("true", "second")]], 9, succeeded(1, 2)))).toEqual([1, 2, 9])
+})

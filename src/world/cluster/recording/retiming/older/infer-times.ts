@@ -18,14 +18,19 @@ interface Candidate extends Retiming {
 
 /** Waits for commands. While an outcome still differs, it tries each further wait, and keeps those that help. */
 export function* inferTimes(saved: Saved, retimer: Retimer): Sliced<Retiming> {
-  const first = yield* retimer.retime(new InferredWaits(saved, {}))
+  const waits = new InferredWaits(saved, {})
+  const first = yield* retimer.retime(waits)
   const mayNeedPauses = hasMarksAndPassedGoals(saved)
-  if (changedCommandCountIn(first) === 0 && !mayNeedPauses) return first
+  if (changedCommandCountIn(first) === 0 && !mayNeedPauses && !waits.hasOverlap) return first
 
   let best = yield* compared({}, first)
   function* tried(change: Policy): Sliced<Candidate> {
     const policy = { ...best.policy, ...change }
     return yield* compared(policy, yield* retimer.retime(new InferredWaits(saved, policy)))
+  }
+  if (waits.hasOverlap && best.differences.length > 0) {
+    const next = yield* tried({ allCommands: true })
+    if (isBetter(next, best)) best = next
   }
   // A command must regain its outcome. A goal alone may have been lost to a corrected check.
   for (const change of [{ rollouts: true }, { setup: true }] as const) {

@@ -2,6 +2,7 @@ import type { Sliced } from "../../../../../core/base/slices.ts"
 import { micros, plus, seconds, type Micros } from "../../../../../core/base/time.ts"
 import type { Input, Saved, SavedBranch } from "../../../../../core/sim/recording.ts"
 import { hasPast } from "../../../../scenarios/script/written.ts"
+import type { RunningCommand } from "../command-replay.ts"
 import type { Turn, Waits } from "../pass.ts"
 import { recordedWaits } from "../recorded-waits.ts"
 import { waitFor } from "../wait.ts"
@@ -10,8 +11,10 @@ import { rolloutWait } from "./rollout-wait.ts"
 
 const pause = seconds(4)
 
-/** What an input waits for, besides commands. */
+/** What an input waits for, besides the previous command of its shell. */
 export interface Policy {
+  /** Whether it waits for every command that may have ended before it. The exams of 0.1.0 name no shells. */
+  readonly allCommands?: true
   /** Whether the first action waits for the scenario's setup. */
   readonly setup?: true
   /** Whether a command waits for a rollout, if it would otherwise end differently. */
@@ -22,6 +25,8 @@ export interface Policy {
 
 /** Guesses the waits of the inputs without milestones. Those that a later release added keep their own. */
 export class InferredWaits implements Waits {
+  /** Whether `allCommands` would have made an input wait for a further command. */
+  hasOverlap = false
   readonly #policy: Policy
   readonly #recorded: Waits
   readonly #saved: Saved
@@ -47,9 +52,17 @@ export class InferredWaits implements Waits {
 
     // A learner can act during a setup, but not during a scenario's past.
     const setup = isFirstAction && (policy.setup === true || hasPast(before.script))
-    const commands = replay.running.filter((each) => awaited.hadEndedBefore(input, each))
+    const isDoubtful = (command: RunningCommand): boolean =>
+      awaited.mayHaveEndedBefore(input, command) && !awaited.hadEndedBefore(input, command)
+    const commands = replay.running.filter(
+      (each) => awaited.hadEndedBefore(input, each) || (policy.allCommands && isDoubtful(each)),
+    )
     const milestones = { setup, commands: commands.map((each) => each.input.number) }
     let wait = yield* waitFor(replay, micros(at - 1), budget, milestones, input)
+    if (!this.hasOverlap) {
+      yield* replay.runTo(micros(at - 1), () => replay.running.some(isDoubtful))
+      this.hasOverlap = replay.running.some(isDoubtful)
+    }
 
     const isNewStep = isFirstAction || input.body.type === "play/mark"
     if (policy.pauses && isNewStep && pause <= budget.left) {
