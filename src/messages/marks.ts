@@ -37,6 +37,16 @@ export const marks = {
     passed: "{{probe}} has passed {{times}} of {{threshold}} times in a row",
     failed: "{{probe}} has failed {{times}} of {{threshold}} times in a row",
   },
+  setting: {
+    secret: "secret value",
+    absent: "not set",
+    empty: "empty",
+    current: "current",
+    outdated: "outdated",
+    old: "old",
+    spoken: { variable: "Variable {{name}}: {{value}}, {{state}}", file: "File {{name}}: {{value}}, {{state}}" },
+  },
+  storage: { emptyDir: "emptyDir", claim: "Claim", hostPath: "hostPath", layer: "Writable layer", empty: "no files" },
   heartbeat: { none: "No heartbeat for", count: "{{seconds}} of {{grace}} s", spoken: "Its heartbeats are late" },
   rejection: {
     cpu: "Not enough CPU",

@@ -37,9 +37,37 @@ export interface ProbeMark {
   readonly streak?: { readonly times: number; readonly threshold: number }
 }
 
+/** The start of a list, and how many items follow. */
+export interface Listed<Item> {
+  readonly shown: readonly Item[]
+  readonly omitted: number
+}
+
+/** A value from a ConfigMap or Secret, as a running container has it. */
+export interface SettingMark {
+  readonly type: "variable" | "file"
+  /** The variable's name, or the file's path in the container. */
+  readonly name: string
+  /** "absent": the key was added after the container got its values. */
+  readonly content: { readonly type: "text"; readonly text: string } | { readonly type: "secret" | "absent" }
+  /** Whether the ConfigMap or Secret holds something else now. */
+  readonly isOutdated: boolean
+}
+
+/** A volume that holds data, or the containers' writable layers. */
+export interface StorageMark {
+  readonly type: "emptyDir" | "claim" | "hostPath" | "layer"
+  /** The claim's name, or else the volume's. */
+  readonly name: string
+  /** Undefined for a directory of the node. */
+  readonly files?: Listed<string>
+}
+
 export interface PodMarks {
   readonly progress?: PodProgress
   readonly probes?: readonly ProbeMark[]
+  readonly settings?: Listed<SettingMark>
+  readonly storage?: Listed<StorageMark>
 }
 
 export interface RejectionReason {
@@ -80,4 +108,4 @@ export interface NodeMarks {
 export type MarkScope = "all" | "faults"
 
 /** By the part of the diagram. One that is hidden has no entry. */
-export type MarkRequest = Readonly<Partial<Record<"probes", MarkScope>>>
+export type MarkRequest = Readonly<Partial<Record<"probes" | "config" | "storage", MarkScope>>>

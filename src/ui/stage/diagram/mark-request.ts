@@ -2,7 +2,7 @@ import type { MarkRequest } from "../../../worker/protocol/marks.ts"
 import { diagramParts } from "../../../world/scenarios/direction.ts"
 import type { Display } from "./direction.ts"
 
-const markedParts = ["probes"] as const
+const markedParts = ["probes", "config", "storage"] as const
 
 /** The marks that the worker must compute for these parts of the diagram. */
 export function markRequestOf({ parts }: Display): MarkRequest {

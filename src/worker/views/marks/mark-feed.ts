@@ -1,3 +1,4 @@
+import { millis } from "../../../core/base/time.ts"
 import { isSyncing } from "../../../kubernetes/kubelet/pod-workers/observe.ts"
 import { hasUnsettledProbe } from "../../../kubernetes/kubelet/prober/observe.ts"
 import type { DiagramData, ObjectGraph } from "../../protocol/diagram.ts"
@@ -7,6 +8,9 @@ import { viewMarks, withMarks, type MarkSources } from "./marks.ts"
 interface FrameSources extends Omit<MarkSources, "machines"> {
   readonly showsMachines: boolean
 }
+
+/** Nothing announces that a file was written. While files are the subject, they are read this often. */
+const filesInterval = millis(500)
 
 const isBusy = ({ kubelet }: Machine): boolean =>
   kubelet !== undefined && (isSyncing(kubelet) || hasUnsettledProbe(kubelet.state))
@@ -22,6 +26,7 @@ export class MarkFeed {
   #sent = ""
   /** Whether the marks may have changed by the next frame, whatever the kubelets are doing then. */
   #isUnsettled = false
+  #filesPeriod = 0
 
   add(data: DiagramData, { showsMachines, ...sources }: FrameSources): DiagramData {
     const { kernel, request } = sources
@@ -30,7 +35,10 @@ export class MarkFeed {
     const readsMachines = showsMachines && !request.withoutCauses && !request.withoutPods
     const machines = readsMachines ? machinesOf(kernel) : undefined
     const hasWork = [...(machines?.values() ?? [])].some(isBusy)
-    if (!data.graph && !hasWork && !this.#isUnsettled) return data
+    const showsFiles = request.marks?.config === "all" || request.marks?.storage === "all"
+    const filesPeriod = showsFiles ? Math.floor(kernel.now / filesInterval) : 0
+    if (!data.graph && !hasWork && !this.#isUnsettled && filesPeriod === this.#filesPeriod) return data
+    this.#filesPeriod = filesPeriod
     const { probeRuns, ...marks } = viewMarks(this.#graph, { ...sources, machines })
     const hasLateNode = Object.values(marks.nodes).some(({ isHeartbeatLate }) => isHeartbeatLate)
     this.#isUnsettled = hasWork || hasLateNode || Object.keys(probeRuns).length > 0

@@ -1,12 +1,16 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { DiagramRequest, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
 import type { NodeMarks, PodMarks } from "../../protocol/marks.ts"
 import type { ObjectTracker } from "../object-changes.ts"
+import { runningContainers } from "./containers.ts"
 import { isHeartbeatLate } from "./late-heartbeats.ts"
 import type { Machine } from "./machines.ts"
 import { podProbes } from "./pod-probes.ts"
 import { podProgress } from "./pod-progress.ts"
+import { configMapSummary, podSettings } from "./pod-settings.ts"
+import { podStorage } from "./pod-storage.ts"
 import { rejectionsByNode, type WaitingPod } from "./rejections.ts"
 
 export interface MarkSources {
@@ -21,6 +25,8 @@ export interface MarkSources {
 export interface Marks {
   readonly pods: Readonly<Record<string, PodMarks>>
   readonly nodes: Readonly<Record<string, NodeMarks>>
+  /** The values that ConfigMaps hold now, to compare those of the Pods with. */
+  readonly configMaps: Readonly<Record<string, string>>
   readonly probeRuns: Readonly<Record<string, number>>
 }
 
@@ -40,10 +46,37 @@ export function viewMarks(graph: ObjectGraph, sources: MarkSources): Marks {
     const marks: PodMarks = {
       ...(progress && { progress }),
       ...(probes.length > 0 && { probes: probes.map(({ mark }) => mark) }),
+      ...(machine && attachmentsOf(pod, machine, sources)),
     }
     if (Object.keys(marks).length > 0) pods[card.key] = marks
   }
-  return { pods, probeRuns, nodes: request.withoutPods ? {} : nodeMarks(sources, waiting) }
+  return {
+    pods,
+    probeRuns,
+    configMaps: configMapsOf(graph, sources),
+    nodes: request.withoutPods ? {} : nodeMarks(sources, waiting),
+  }
+}
+
+function attachmentsOf(pod: Pod, machine: Machine, { objects, request }: MarkSources): PodMarks {
+  const { config: configScope, storage: storageScope } = request.marks ?? {}
+  if (!configScope && storageScope !== "all") return {}
+  const { host } = machine
+  const containers = runningContainers(pod, machine)
+  const settings = configScope && podSettings(pod, containers, { host, objects }, configScope)
+  const storage = storageScope === "all" && podStorage(pod, containers, host)
+  return { ...(settings && { settings }), ...(storage && { storage }) }
+}
+
+function configMapsOf(graph: ObjectGraph, { objects, request, machines }: MarkSources): Marks["configMaps"] {
+  if (!machines || request.marks?.config !== "all") return {}
+  const drawn = graph.objects.filter(({ key, missing }) => key.startsWith("configmaps/") && !missing)
+  return Object.fromEntries(
+    drawn.flatMap(({ key }) => {
+      const configMap = objects.all.get(key) as ApiObject | undefined
+      return configMap ? [[key, configMapSummary(configMap)]] : []
+    }),
+  )
 }
 
 function nodeMarks({ kernel, objects, machines }: MarkSources, waiting: readonly WaitingPod[]): Marks["nodes"] {
@@ -54,9 +87,11 @@ function nodeMarks({ kernel, objects, machines }: MarkSources, waiting: readonly
   return nodes
 }
 
-export const withMarks = (graph: ObjectGraph, { pods, nodes }: Omit<Marks, "probeRuns">): ObjectGraph => ({
+export const withMarks = (graph: ObjectGraph, { pods, nodes, configMaps }: Omit<Marks, "probeRuns">): ObjectGraph => ({
   ...graph,
-  objects: graph.objects.map((card) => markedCard(card, pods[card.key])),
+  objects: graph.objects.map((card) =>
+    configMaps[card.key] ? { ...card, detail: configMaps[card.key] } : markedCard(card, pods[card.key]),
+  ),
   nodeMarks: nodes,
 })
 

@@ -24,15 +24,15 @@ export function nodeMarkRows(sheet: Sheet, node: string, marks: NodeMarks = {}):
       .map((rejection) =>
         row(
           phrase(icon("refused", 14, "problem"), text(`${workloadsText(rejection)}:`, "reference", density.small)),
-          phrase(text(reasonsText(t, rejection), "label", density.small)),
+          ...reasonTexts(t, rejection).map((reason) => phrase(text(reason, "label", density.small))),
         ),
       ),
     omitted > 0 ? row(phrase(text(t("views>more", { count: omitted }), "muted", density.small))) : [],
   ]
 }
 
-const reasonsText = (t: Text, { reasons }: NodeRejection): string =>
-  reasons.map(({ say, text: message }) => t(`marks>rejection>${say}`, { message })).join(". ")
+const reasonTexts = (t: Text, { reasons }: NodeRejection): readonly string[] =>
+  reasons.map(({ say, text: message }) => t(`marks>rejection>${say}`, { message }))
 
 const workloadsText = ({ workloads }: NodeRejection): string =>
   [...workloads.slice(0, workloadsMax), ...(workloads.length > workloadsMax ? ["…"] : [])].join(", ")
@@ -43,5 +43,7 @@ export const nodeMarkSentences = (t: Text, { isHeartbeatLate, rejections = [] }:
     isHeartbeatLate && t("marks>heartbeat>spoken"),
     ...rejections
       .slice(0, rejectionsMax)
-      .map((each) => t("marks>rejection>spoken", { workloads: workloadsText(each), reasons: reasonsText(t, each) })),
+      .map((each) =>
+        t("marks>rejection>spoken", { workloads: workloadsText(each), reasons: reasonTexts(t, each).join(". ") }),
+      ),
   )

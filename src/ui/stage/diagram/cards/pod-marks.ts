@@ -5,16 +5,27 @@ import type { Card, Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
+import { attachmentRows, attachmentTexts } from "./pod-attachments.ts"
 import { probeRow, probeText } from "./pod-probes.ts"
 import { progressRow, progressText } from "./pod-progress.ts"
 
-export const podMarkRows = (sheet: Sheet, { progress, probes = [] }: GraphObject, room: number): readonly Row[] => [
-  progressRow(sheet, progress, room),
-  ...(sheet.showsDetail("probes", level.dense) ? probes.map((probe) => probeRow(sheet, probe, room)) : []),
-]
+export function podMarkRows(sheet: Sheet, object: GraphObject, room: number): readonly Row[] {
+  const { progress, probes = [] } = object
+  return [
+    progressRow(sheet, progress, room),
+    ...(sheet.showsDetail("probes", level.dense) ? probes.map((probe) => probeRow(sheet, probe, room)) : []),
+    ...attachmentRows(sheet, object, room),
+  ]
+}
 
-export const podMarkSentences = ({ t }: Sheet, { progress, probes = [] }: GraphObject): string =>
-  sentences(progressText(t, progress), ...probes.map((probe) => probeText(t, probe)))
+export function podMarkSentences({ t }: Sheet, object: GraphObject): string {
+  const { progress, probes = [] } = object
+  return sentences(
+    progressText(t, progress),
+    ...probes.map((probe) => probeText(t, probe)),
+    ...attachmentTexts(t, object),
+  )
+}
 
 /** A starting Pod has a dashed frame, like one that is terminating. */
 export const withPodMarks = (frame: Omit<Card, "rows">, { progress }: GraphObject): Omit<Card, "rows"> =>

@@ -15,6 +15,8 @@ export type IconName =
   | "key"
   | "warning"
   | "refused"
+  | "variable"
+  | "file"
   | "up"
   | "down"
   | "etcd"
