@@ -21,11 +21,6 @@ export const diagram = {
     title: "Unscheduled Pods: {{count}}",
     pending: "Pending",
   },
-  service: {
-    rate: "{{rate}} req/s",
-    failedEarlier: "{{number}} failed earlier",
-    rateAndSuccess: "{{rate}} req/s, {{share}}% success",
-  },
   hint: {
     empty: "No workloads yet.",
     next: "Create a Deployment with three replicas and watch Kubernetes start them.",

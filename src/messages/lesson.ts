@@ -174,6 +174,7 @@ export const lesson = {
     report: "{{passed}} of {{all}} tests passed.",
     previous: "The cluster is as it was before the test. Fix what failed, then test again.",
     retry: "Rewind and fix",
+    share: "Share a replay",
     branch: "Before the test",
   },
   earlier: {

@@ -30,6 +30,7 @@ export const share = {
   report: "Report a problem",
   act: "Share a link to what is on screen",
   hint: "The link opens a copy of this cluster at the current simulated time. It contains the seed, the machines and every action so far on this branch.",
+  hintWithReplay: "Whoever opens this link watches the test run again, in their own browser.",
   hintWithMoments:
     "The link opens a copy of this cluster at the current simulated time, with the lecture's moments, their predictions and answers, and every action that leads to them.",
   includeNotes: "Include the lecturer's notes, in the link and in the file",

@@ -11,7 +11,15 @@ import type { Effect } from "../../machine/terminal/effects.ts"
 import { asksForAaaa } from "../../machine/net/address-families.ts"
 import { resultOf, sendNetworkRequest } from "../../machine/terminal/network/driver.ts"
 import type { NetworkEffect } from "../../machine/terminal/network/effects.ts"
-import { browserLimits, emptyTab, type BrowserInput, type BrowserTab, type Resource } from "./contract.ts"
+import {
+  browserLimits,
+  emptyTab,
+  hasFailed,
+  type BrowserInput,
+  type BrowserTab,
+  type Resource,
+  type Visit,
+} from "./contract.ts"
 import type { Cookie } from "../../machine/terminal/network/cookies.ts"
 import { isBrowserInput } from "./inputs.ts"
 import { load, type Load, type Loaded } from "./load.ts"
@@ -33,6 +41,8 @@ export interface BrowserState {
   cookies: readonly Cookie[]
   acceptedHosts: readonly string[]
   cache: readonly Resource[]
+  /** The outcomes of the visits since the browser last turned to another server. */
+  tally: { readonly served: number; readonly lost: number }
   /** The number of the latest load, and of the latest request. A response to an earlier request is ignored. */
   loads: number
   requests: number
@@ -41,6 +51,7 @@ export interface BrowserState {
 const historyMax = 50
 const refreshInterval = seconds(1)
 const none: readonly never[] = Object.freeze([])
+const noVisits = Object.freeze({ served: 0, lost: 0 })
 
 export const browser: Program<BrowserState, Pick<BrowserState, "tunnelled">> = {
   name: "browser",
@@ -53,6 +64,7 @@ export const browser: Program<BrowserState, Pick<BrowserState, "tunnelled">> = {
     cookies: none,
     acceptedHosts: none,
     cache: none,
+    tally: noVisits,
     loads: 0,
     requests: 0,
   }),
@@ -136,7 +148,14 @@ function isInRange(address: string, range: string): boolean {
   )
 }
 
+function count(state: BrowserState, visit: Visit): void {
+  const serverOf = (url = ""): string => url.split("/", 3).join("/")
+  const { served, lost } = serverOf(state.tab.page?.visit.url) === serverOf(visit.url) ? state.tally : noVisits
+  state.tally = Object.freeze(hasFailed(visit) ? { served, lost: lost + 1 } : { served: served + 1, lost })
+}
+
 function finish(state: BrowserState, context: Context, { page, cookies }: Loaded): void {
+  count(state, page.visit)
   const fresh = page.resources.filter(({ freshUntil, result }) => result === 200 && freshUntil > context.now)
   const others = state.cache.filter(({ url }) => !fresh.some((each) => each.url === url))
   state.cache = deepFreeze([...others, ...fresh].slice(-browserLimits.resources))

@@ -45,6 +45,8 @@ export interface Visit {
   readonly origin?: Origin
 }
 
+export const hasFailed = ({ result }: Pick<Visit, "result">): boolean => typeof result === "string" || result >= 400
+
 /** A style sheet or an image that a page refers to. */
 export interface Resource {
   readonly url: string

@@ -5,11 +5,11 @@ import { commandError } from "../../machine/command-kit/errors.ts"
 const ephemeral = { first: 32_768, count: 28_232 }
 const anyAddress = "0.0.0.0"
 
-/** Listens on a port, or on a random one for 0. Undefined if it is in use. */
-export function* listen(address: string, requested: number): Run<number | undefined> {
+/** Listens on a port, or on a random one for 0. Undefined if it is in use. `pod` is where it will lead. */
+export function* listen(address: string, requested: number, pod?: string): Run<number | undefined> {
   const port =
     requested || ephemeral.first + ((yield { type: "draw", purpose: "local port", below: ephemeral.count }) as number)
-  const listening = (yield { type: "listen", port, isPublic: address === anyAddress }) as boolean | null
+  const listening = (yield { type: "listen", port, isPublic: address === anyAddress, pod }) as boolean | null
   if (listening === null)
     throw commandError("local ports are not simulated outside the page's terminal: use the real kubectl")
   return listening ? port : undefined

@@ -64,9 +64,14 @@ export interface ProxyDecision {
   readonly kind: "Ingress" | "HTTPRoute"
   readonly host: string
   readonly path: string
+  /** An Ingress has its name here and a `namespace`. An HTTPRoute has "NAMESPACE/NAME". */
   readonly object?: string
+  readonly namespace?: string
   readonly rule?: string
 }
+
+/** How a try of the simulated users has ended. An "unresolved" one was never sent. */
+export type Verdict = "served" | "lost" | "unresolved"
 
 export interface PacketTap extends Tap {
   departing(context: Context, departure: Departure): void
@@ -86,6 +91,7 @@ export interface PacketTap extends Tap {
   decapsulated(context: Context, flow: number, result: Decapsulation): void
   sentLocally(context: Context, request: { readonly binding: string; readonly tag: string }): void
   proxied(context: Context, decision: ProxyDecision): void
+  concluded(context: Context, flow: string, number: number, verdict: Verdict): void
 }
 
 export const tapOf = (context: Context): PacketTap | undefined => context.tap as PacketTap | undefined

@@ -70,8 +70,9 @@ export type Effect =
    * Listens on a loopback port, and with `isPublic` on the machine's own address too.
    * The "next" effect then also returns each incoming {@link Connection}. The result is
    * false if the port is in use, and null if the driver does not support listening.
+   * `pod` is the key of the Pod to which the command forwards, for the diagram.
    */
-  | { readonly type: "listen"; readonly port: number; readonly isPublic?: boolean }
+  | { readonly type: "listen"; readonly port: number; readonly isPublic?: boolean; readonly pod?: string | undefined }
   /** Responds to a connection, or closes it if `result` is null. */
   | { readonly type: "reply"; readonly connection: Connection; readonly result: PortResult | null }
   /** Sets the signals that interrupt the command instead of ending it: see {@link interruptible}. */

@@ -149,7 +149,7 @@ function perform(
       if (callState?.watch) upload(terminal.context, terminal.state.net, callState.watch, deepFreeze([request.item]))
       return { now: null }
     case "listen":
-      return { now: listenOn(terminal, flow, request.port, request.isPublic) }
+      return { now: listenOn(terminal, flow, request) }
     case "reply":
       reply(terminal, request.connection, request.result)
       return { now: null }

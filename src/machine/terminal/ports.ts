@@ -2,7 +2,7 @@
 import { respondToExchange, refuseExchange, type Exchange, type PortResult } from "../net/exchange.ts"
 import { networkOf, ownAddress } from "../net/host-network.ts"
 import type { Body, Context } from "../../core/sim/types.ts"
-import type { Connection } from "./effects.ts"
+import type { Connection, Effect } from "./effects.ts"
 import type { Terminal } from "./machine.ts"
 
 /** Whether a container has the port, as with `docker run -p`. */
@@ -12,9 +12,13 @@ const isPublished = (context: Context, port: number): boolean =>
     .some(({ portMappings = [] }) => portMappings.some((each) => each.hostPort === port && each.protocol === "tcp"))
 
 /** False if a running command already listens there. The terminal keeps a port's binding, and refuses connections once its command has ended. */
-export function listenOn({ state, context }: Terminal, flow: number, port: number, isPublic = false): boolean {
+export function listenOn(
+  { state, context }: Terminal,
+  flow: number,
+  { port, isPublic, pod }: Extract<Effect, { type: "listen" }>,
+): boolean {
   if (isPublished(context, port)) return false
-  const holder = state.ports.get(port)
+  const holder = state.ports.get(port)?.flow
   if (holder === undefined ? !context.bind(`tcp/127.0.0.1:${port}`) : state.calls.has(holder)) return false
   const outer = `tcp/${ownAddress(context)}:${port}`
   context.unbind(outer)
@@ -22,7 +26,7 @@ export function listenOn({ state, context }: Terminal, flow: number, port: numbe
     if (holder === undefined) context.unbind(`tcp/127.0.0.1:${port}`)
     return false
   }
-  state.ports.set(port, flow)
+  state.ports.set(port, Object.freeze({ flow, pod }))
   return true
 }
 
@@ -33,7 +37,7 @@ export function accept(
 ): { readonly flow: number; readonly connection: Connection } | undefined {
   const { from, tag, passage, binding: _binding, ...request } = exchange
   const { port } = passage.to
-  const flow = state.ports.get(port) ?? 0
+  const flow = state.ports.get(port)?.flow ?? 0
   if (state.calls.has(flow))
     return { flow, connection: { type: "connection", port, request, client: { from, tag, passage } } }
   refuseExchange(context, exchange)

@@ -29,8 +29,8 @@ export interface TerminalState {
   readonly shells: Table<string, Shell>
   /** The state of a new shell, if a shared line has changed it. */
   sharedShell?: Shell
-  /** The loopback ports that have been listened on, each with the ID of the last flow that did so. */
-  readonly ports: Table<number, number>
+  /** The loopback ports that have been listened on, each with the last flow that did so, and the Pod that it leads to. */
+  readonly ports: Table<number, { readonly flow: number; readonly pod?: string | undefined }>
   /** ssh sessions, by the ID under which their lines appear in `runs`. */
   readonly sessions: Table<string, SshSession>
   /** The state of `Machine.resident`, once it has run. */

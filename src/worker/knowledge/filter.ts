@@ -13,7 +13,7 @@ import { SeenFeed } from "./seen-feed.ts"
 import { optionalAddonNames } from "../../core/base/addons.ts"
 
 /** The parts of the diagram that are computed from API objects alone, and those that Prometheus would show. */
-const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "pod", "history", "metrics"]
+const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "visits", "pod", "history", "metrics"]
 
 interface FilterOptions {
   readonly policy: RunPolicy
@@ -54,12 +54,12 @@ export class KnowledgeFilter {
   /** The part of a request that may be computed from the real cluster. */
   diagramRequest(requested: DiagramRequest, { level, can }: RunPolicy): DiagramRequest {
     const parts = requested.parts.filter((part) => part !== "history" || can.seeHistory)
-    const request = { ...requested, parts, withoutCauses: !can.seeCauses }
+    const request = { ...requested, parts, withoutCauses: !can.seeCauses, withoutJourneys: !can.seeRequestPaths }
     if (level === "Everything") return request
     // An engineer on call has dashboards. At this level the page cannot tell that add-ons are installed, to hide them.
     if (level === "Commands")
       return {
-        parts: request.parts.filter((part) => part === "metrics" || part === "history"),
+        parts: request.parts.filter((part) => ["metrics", "history", "visits"].includes(part)),
         historyRange: request.historyRange,
         only: [...this.#shownObjects.keys()],
         hiddenNamespaces: [...request.hiddenNamespaces, ...optionalAddonNames],
@@ -105,7 +105,16 @@ export const withoutExpressions = (run: ScenarioRunView): ScenarioRunView => ({
   goals: run.goals.map((goal) => ({ ...goal, text: "", evidence: "" })),
 })
 
-const dashboardsIn = ({ metrics, firingAlerts, incidentAlerts, history }: DiagramData): DiagramData => ({
+const dashboardsIn = ({
+  metrics,
+  firingAlerts,
+  incidentAlerts,
+  history,
+  visits,
+  tallies,
+}: DiagramData): DiagramData => ({
+  ...(visits && { visits }),
+  ...(tallies && { tallies }),
   ...(history && { history }),
   ...(metrics && { metrics: metrics.type === "not running" ? { ...metrics, pod: undefined } : metrics }),
   ...(firingAlerts && { firingAlerts }),

@@ -110,7 +110,7 @@ const ownsUsers = (kernel: Kernel): boolean =>
   kernel.hosts.some(({ id, spec }) => spec.facts["role"] === "users" && kernel.owns(id))
 
 /** The state of the process that sends traffic, if this kernel runs it. */
-function clientOf(kernel: Kernel): TrafficState | undefined {
+export function clientOf(kernel: Kernel): TrafficState | undefined {
   for (const host of kernel.hosts) {
     if (host.spec.facts["role"] !== "users" || !kernel.owns(host.id)) continue
     const actor = host.actors.find((each) => each?.program === "traffic" && each.condition !== "ended")

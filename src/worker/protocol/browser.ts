@@ -1,5 +1,5 @@
 export type { BrowserInput, BrowserTab, LoadError, Page, Resource, Visit } from "../../commands/browser/contract.ts"
-export { browserLimits, emptyTab } from "../../commands/browser/contract.ts"
+export { browserLimits, emptyTab, hasFailed } from "../../commands/browser/contract.ts"
 
 /** Where a Service or an Ingress can be opened. Without a host, that is any node. */
 export type WebAddress = {

@@ -8,12 +8,13 @@ import type { DiagramView } from "../../teaching/lessons/contract.ts"
 import type { IncidentAlert, IncidentRecord, MetricsFacts, MetricsRequest } from "./metrics.ts"
 import type { Look } from "../../world/cluster/pod-look.ts"
 import type { HistoryFacts, HistoryRange } from "./history.ts"
+import type { Loss, Tally, Visits } from "./visits.ts"
 
 export type { Look }
 
 /** What the visible view needs. The engine computes nothing else. */
 export interface DiagramRequest {
-  readonly parts: readonly Exclude<keyof DiagramData, "error">[]
+  readonly parts: readonly Exclude<keyof DiagramData, "error" | "tallies" | "losses">[]
   readonly hiddenNamespaces: readonly string[]
   /** Prefixes of the keys of objects that the graph has although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
@@ -24,6 +25,8 @@ export interface DiagramRequest {
   /** Whether objects have only their status, and no `problem`. The worker sets it from its policy. */
   readonly withoutCauses?: boolean | undefined
   readonly marks?: MarkRequest | undefined
+  /** Whether it is hidden where single requests go. The worker sets it from its policy. */
+  readonly withoutJourneys?: boolean | undefined
   readonly selection?: string | undefined
   /** The input whose messages the Sequence view shows; by default the latest change. */
   readonly action?: number | undefined
@@ -37,8 +40,8 @@ export interface DiagramRequest {
 
 /** The parts that each view draws. */
 export const partsOf: Readonly<Record<DiagramView, DiagramRequest["parts"]>> = {
-  cluster: ["graph", "etcd"],
-  application: ["graph"],
+  cluster: ["graph", "etcd", "visits"],
+  application: ["graph", "visits"],
   pod: ["graph", "pod"],
   "control-plane": ["etcd", "controlPlane"],
   history: ["history"],
@@ -55,6 +58,11 @@ export interface DiagramData {
   readonly graph?: ObjectGraph
   /** How often each drawn probe has run. It is not in the graph, so that a probe needs no new layout. */
   readonly probeRuns?: Readonly<Record<string, number>>
+  readonly visits?: Visits
+  /** These two come with `visits`, but change far more often. `tallies` is by the ID of the source. */
+  readonly tallies?: Readonly<Record<string, Tally>>
+  /** One request for each stop at which some were lost in the last seconds. */
+  readonly losses?: readonly Loss[]
   readonly etcd?: EtcdView
   readonly controlPlane?: ControlPlaneView
   readonly pod?: PodDetail | null
@@ -201,6 +209,11 @@ export interface GraphObject extends PodMarks {
   readonly status: Fact
   /** "2/3": stands in for the status where space is short. */
   readonly count?: string | undefined
+  /** How many Pods a controller wants, and those that it has. Without Pods in the graph, it has no `slots`. */
+  readonly wanted?: number | undefined
+  readonly slots?: readonly Slot[] | undefined
+  /** The tag of a Pod's first image, or of the one in a controller's template. */
+  readonly version?: string | undefined
   readonly detail?: Fact | undefined
   readonly problem?: Fact | undefined
   /** Why one of a Pod's containers last restarted. */
@@ -239,6 +252,13 @@ export interface GraphObject extends PodMarks {
   readonly gauges?: readonly { readonly name: string; readonly percent: number; readonly text: string }[]
   /** A Service's cluster IP and ports, as `kubectl get` prints them. */
   readonly address?: string
+}
+
+/** A Pod that counts towards what its controller wants. */
+export interface Slot extends Pick<GraphObject, "look" | "version"> {
+  readonly pod: string
+  /** Set if the controller has only just created it. */
+  readonly isNew?: true
 }
 
 export type NodeResource = "cpu" | "memory"
@@ -281,7 +301,7 @@ export interface GraphEdge {
     | "grants"
     | "supplies"
     | "manages"
-  /** "inactive": an endpoint that is not ready, or a route that is not attached. "broken": one end does not exist. */
+  /** "inactive": a Pod that its Service does not send to, or a route that is not attached. "broken": one end does not exist. */
   readonly state: "active" | "inactive" | "broken"
 }
 

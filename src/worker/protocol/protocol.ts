@@ -39,6 +39,7 @@ import type {
   TimelineView,
 } from "./time.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
+import type { Journey } from "./visits.ts"
 import type { KnowledgeRequest, Seen } from "./knowledge.ts"
 import type { DirectionRequest, FastForwardHeld, RunPolicy } from "./policy.ts"
 import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
@@ -319,6 +320,8 @@ export interface Frame {
   /** The parts of the requested diagram that changed. */
   readonly diagram?: DiagramData
   readonly otherBranch?: OtherBranchView
+  /** The requests that the diagram draws, if any have begun or ended. */
+  readonly journeys?: readonly Journey[]
   /** The laptop's files that changed. */
   readonly files?: readonly FileChange[]
   readonly hops: readonly Hop[]

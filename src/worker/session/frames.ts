@@ -56,8 +56,11 @@ export class Frames {
     // An exam can have alerts without a diagram.
     const request = diagram ?? (observed.scenarioRuns.view?.alerts && { parts: [], hiddenNamespaces: [] })
     const allowed = request && !skipsPast ? knowledge.diagramRequest(request, policy) : undefined
+    const speed = timing.isSkipping ? 0 : Math.max(1, timing.playback.actualSpeed)
     const views =
-      allowed && !this.#state.isStopped && (await this.#diagram.take(allowed, env.wallMillis(), timing.isRunning))
+      allowed &&
+      !this.#state.isStopped &&
+      (await this.#diagram.take(allowed, env.wallMillis(), timing.isRunning, speed))
     const {
       hosts,
       gone,

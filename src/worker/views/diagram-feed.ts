@@ -27,6 +27,8 @@ import type { Kernel } from "../../core/sim/kernel.ts"
 import type { HistoryFacts } from "../protocol/history.ts"
 import type { ScenarioRunView } from "../protocol/scenario.ts"
 import { HistoryFeed } from "./history/history-feed.ts"
+import { haveSameTables, tablesIn } from "./graph/service-rules.ts"
+import { VisitFeed, type VisitOptions } from "./visits/visit-feed.ts"
 import { probeReader, type ProbeReader } from "./probes.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
@@ -51,6 +53,7 @@ export class DiagramFeed {
   readonly #sequence = new SequenceTracer()
   readonly #marks = new MarkFeed()
   readonly #other = new OtherBranch()
+  readonly #visits = new VisitFeed()
   /** The JSON of each part as it was last sent. */
   readonly #sent = new Map([
     ["error", "null"],
@@ -58,6 +61,7 @@ export class DiagramFeed {
   ])
   #metrics = new MetricsFeed()
   #showsMachines = true
+  #tables: ReturnType<typeof tablesIn> = new Map()
   #strain: { readonly period: number; readonly byPod: Strain } = { period: -1, byPod: {} }
   #activity: { readonly moment: string; readonly value: PodActivity } | undefined
   /** The key of the Pod in the Pod view. */
@@ -78,11 +82,13 @@ export class DiagramFeed {
     this.#turn = turn
   }
 
+  /** `speed` is in simulated seconds per second, and 0 during a skip. */
   async take(
     request: DiagramRequest,
     wallMillis: number,
     isRunning: boolean,
-  ): Promise<Pick<Frame, "diagram" | "otherBranch">> {
+    speed = 1,
+  ): Promise<Pick<Frame, "diagram" | "otherBranch" | "journeys">> {
     const current = { request: JSON.stringify(request), version: this.#objects.version, wallMillis }
     const isSameRequest = current.request === this.#last.request
     const interval = Math.max(
@@ -95,8 +101,12 @@ export class DiagramFeed {
     if (!isSameRequest) this.#activity = undefined
     let data: DiagramData
     let otherBranch: Frame["otherBranch"]
+    let journeys: Frame["journeys"]
     try {
+      const { journeys: requests, ...visits } = this.#takeVisits(request, speed)
+      journeys = requests
       data = {
+        ...visits,
         ...this.#marks.add(await this.#compute(request, objectsChanged), {
           kernel: this.#history.local.kernel,
           objects: this.#objects,
@@ -116,7 +126,11 @@ export class DiagramFeed {
       this.#last.version = -1
     }
     const changed = Object.entries(data).filter(([part, value]) => this.#isNew(part, value))
-    return { ...(changed.length > 0 && { diagram: Object.fromEntries(changed) }), ...(otherBranch && { otherBranch }) }
+    return {
+      ...(changed.length > 0 && { diagram: Object.fromEntries(changed) }),
+      ...(otherBranch && { otherBranch }),
+      ...(journeys?.length && { journeys }),
+    }
   }
 
   /** Makes the next frame carry every part again. `showsMachines` is whether cards may use the machines' real state. */
@@ -131,6 +145,7 @@ export class DiagramFeed {
   close(): void {
     this.#sequence.close()
     this.#other.close()
+    this.#visits.close()
   }
 
   async #compute(
@@ -148,7 +163,11 @@ export class DiagramFeed {
     }
     const delivery = this.#showsMachines ? deliveryFacts(kernel) : undefined
     const portsAge = graphOptions.withoutPods ? 0 : Math.floor(kernel.now / portsInterval)
-    const changed = this.#isNew("machines", [degradations, machines, delivery, portsAge]) || objectsChanged
+    const tables = this.#showsMachines && !graphOptions.withoutPods ? tablesIn(kernel) : new Map()
+    const haveRulesChanged = !haveSameTables(tables, this.#tables)
+    this.#tables = tables
+    const changed =
+      this.#isNew("machines", [degradations, machines, delivery, portsAge]) || objectsChanged || haveRulesChanged
     const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
     const strain = runtime && parts.includes("graph") ? this.#strainAt(kernel, portsAge) : undefined
     const probes = this.#showsMachines ? probeReader(kernel) : undefined
@@ -167,6 +186,8 @@ export class DiagramFeed {
               runtime,
               probes,
               delivery,
+              tables,
+              instant: kernel.setup.epochMicros + kernel.now,
               strain,
               activityOf: runtime && ((pods) => this.#activityAt(kernel, portsAge, pods)),
             }),
@@ -180,6 +201,18 @@ export class DiagramFeed {
       ...(parts.includes("sequence") &&
         "branch" in history && { sequence: await this.#sequence.view(history, action, this.#turn) }),
     }
+  }
+
+  #takeVisits(
+    { parts, only, withoutJourneys, withoutCauses }: DiagramRequest,
+    speed: number,
+  ): DiagramData & Pick<Frame, "journeys"> {
+    if (!parts.includes("visits")) {
+      this.#visits.close()
+      return {}
+    }
+    const shows: VisitOptions["shows"] = only ? "outcomes" : withoutJourneys ? "ways" : "journeys"
+    return this.#visits.take(this.#history.local.kernel, this.#objects, { shows, withCalls: !withoutCauses, speed })
   }
 
   /** Prometheus is asked once in each `period`. */

@@ -15,7 +15,7 @@ type NamedDigest = readonly [name: string, digest: string]
 
 const systemImage = /^registry\.k8s\.io\/(pause|kube-|coredns|etcd|sig-storage)|kindnetd|flannel|csi-driver/
 
-const diskOf = ({ disk: { view } }: Host): ReadableDisk => ({
+export const diskOf = ({ disk: { view } }: Host): ReadableDisk => ({
   read: (key) => view.get(key),
   entries: (from, below) => view.entries(from, below),
 })

@@ -8,6 +8,7 @@ import { viewEtcd } from "./control-plane-view.ts"
 import { viewGraph } from "./graph/graph.ts"
 import { MarkFeed } from "./marks/mark-feed.ts"
 import { ObjectTracker } from "./object-changes.ts"
+import { VisitFeed } from "./visits/visit-feed.ts"
 
 const eventsPerTurn = 500
 
@@ -51,6 +52,7 @@ export class OtherBranch {
       objects.replaceAll(stored.changes)
       copy.revision = stored.revision
     }
+    const { visits, tallies } = new VisitFeed().take(kernel, objects, { shows: "ways", withCalls: false, speed: 0 })
     return {
       branch,
       now,
@@ -61,6 +63,8 @@ export class OtherBranch {
         {
           graph: viewGraph(objects, hiddenNamespaces, {}, { delivery: deliveryFacts(kernel) }),
           etcd: viewEtcd(kernel),
+          visits,
+          tallies,
         },
         { kernel, objects, request, showsMachines: true },
       ),

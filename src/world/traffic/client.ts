@@ -140,6 +140,7 @@ function begin(state: TrafficState, context: Context, input: TrafficInput & Flow
     unsent: 0,
     sent: 0,
     answered: 0,
+    rejected: 0,
     failed: 0,
     latencies: {},
     now: openBucket(tickOf(context.now)),

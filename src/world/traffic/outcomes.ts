@@ -2,6 +2,7 @@
 import type { Micros } from "../../core/base/time.ts"
 import type { Context } from "../../core/sim/types.ts"
 import type { RequestPath } from "../../machine/net/exchange.ts"
+import { tapOf } from "../../machine/net/packet-tap.ts"
 import {
   addBucket,
   addEndpoint,
@@ -46,6 +47,8 @@ export function succeed(flow: FlowState, context: Context, number: number, statu
   const counts = currentBucket(flow, context)
   flow.open.delete(number)
   flow.answered++
+  if (status >= 400) flow.rejected++
+  tapOf(context)?.concluded(context, flow.spec.id, number, status >= 400 ? "lost" : "served")
   addTo(counts.ok, `${Math.floor(status / 100)}xx`)
   const slot = latencySlot((context.now - firstSentAt(open)) as Micros)
   addToSlot(counts.latency, slot)
@@ -61,6 +64,7 @@ export function fail(flow: FlowState, context: Context, number: number, kind: Fa
   const counts = currentBucket(flow, context)
   flow.open.delete(number)
   flow.waiting.delete(number)
+  tapOf(context)?.concluded(context, flow.spec.id, number, kind === "dns" ? "unresolved" : "lost")
   if (kind !== "4xx" && kind !== "5xx") countResponse(flow, noResponse, context.now - open.at)
   if (kind !== "4xx" && planRetry(flow, context, number, open)) return void counts.retried++
   flow.failed++

@@ -70,6 +70,8 @@ export interface FlowState {
   unsent: number
   sent: number
   answered: number
+  /** Those of the answered requests that got a 4xx status. */
+  rejected: number
   failed: number
   /** A histogram of the latencies of all successful responses, keyed by `latencySlot`. */
   readonly latencies: Record<string, number>

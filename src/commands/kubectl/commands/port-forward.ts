@@ -38,7 +38,7 @@ export const portForward: Command = {
 
     const remotePorts = new Map<number, number>()
     for (const [requested, remote] of pairs) {
-      const local = yield* listen(address, requested)
+      const local = yield* listen(address, requested, `pods/${pod.metadata.namespace}/${pod.metadata.name}`)
       if (local === undefined) {
         const cause = `unable to create listener: Error listen tcp4 ${address}:${requested}: bind: address already in use`
         yield* printError(

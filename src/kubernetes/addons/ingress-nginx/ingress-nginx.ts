@@ -265,7 +265,8 @@ function routeRequest(state: IngressState, context: Context, request: Get): void
     draw: (below) => context.draw("canary weight", below),
     hasEndpoints: (route) => Boolean(countEndpoints(state, route)),
   })
-  const matched = chosen && { object: chosen.route.ingress.metadata.name, rule: chosen.rule }
+  const { name = "", namespace = "" } = chosen?.route.ingress.metadata ?? {}
+  const matched = chosen && { object: name, namespace, rule: chosen.rule }
   tapOf(context)?.proxied(context, { kind: "Ingress", host, path, ...matched })
   if (!chosen) return respondToRequest(context, request, page(404, "Not Found"))
   const { route, settings = route.ingress } = chosen

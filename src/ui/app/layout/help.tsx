@@ -1,4 +1,4 @@
-import { Box, MoveRight, Unplug, X } from "lucide-react"
+import { Box, CircleX, MoveRight, Unplug, X } from "lucide-react"
 import type { ReactNode } from "react"
 import { orreryVersion } from "../../../core/base/orrery-version.ts"
 import { machineStates } from "../../stage/diagram/machine-text.ts"
@@ -110,6 +110,15 @@ const podIcons = [
   ["standIn", <Box key="sign" size={14} color="var(--identity-0)" strokeDasharray="2 3" />],
   ["endpoint", <MoveRight key="sign" size={14} color="var(--identity-0)" />],
   ["notReady", <MoveRight key="sign" size={14} color="var(--muted)" strokeDasharray="2 4" />],
+  ["request", <circle key="sign" cx="7" cy="7" r="5" fill="var(--identity-0)" />],
+  ["lost", <CircleX key="sign" size={14} color="var(--problem)" />],
+  [
+    "slots",
+    <g key="sign" stroke="var(--identity-0)">
+      <rect x="0.5" y="4" width="5.5" height="6" rx="1" fill="var(--identity-0)" />
+      <rect x="8" y="4" width="5.5" height="6" rx="1" fill="none" strokeDasharray="2 1.5" />
+    </g>,
+  ],
   ["broken", <MoveRight key="sign" size={14} color="var(--problem)" strokeDasharray="2 4" />],
 ] as const
 

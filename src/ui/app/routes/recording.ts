@@ -16,6 +16,7 @@ import { currentScreen, type RouteContext } from "../../navigation/navigate.ts"
 import { hidesCluster, type SettledScreen } from "../../navigation/screen.ts"
 import { showRecordedManifest } from "../../tools/editor/recorded-manifest.ts"
 import { clusterScreen, openingSandbox } from "./clusters.ts"
+import { playSharedReplay } from "./link-replay.ts"
 
 type Recording = DestinationOf<"recording">
 
@@ -56,7 +57,8 @@ export async function routeRecording(
 function showReplayed({ title }: Recording, response: Opened, wayBack: WayBack, signal: AbortSignal): void {
   if (signal.aborted) return
   applySharedView(response.view)
-  if (title === undefined && clusterScreen().type === "sandbox") void showRecordedManifest(signal)
+  const isReplay = playSharedReplay(response.view)
+  if (!isReplay && title === undefined && clusterScreen().type === "sandbox") void showRecordedManifest(signal)
   const isOtherEngine = response.engine !== world.getState().booted?.engine
   if (isOtherEngine || response.differences?.length) showNotice({ ...replayNotice(response), ...wayBack })
 }

@@ -32,7 +32,8 @@ export function ClusterShare({ includesNotes, setIncludesNotes }: Props): ReactN
   const view = useDiagramView((state) => state.view)
   const [omitted] = useState(omissions)
   const isComparison = comparedBranch() !== undefined
-  const hint = isComparison ? shareText("comparison") : t("share>hint")
+  const isReplay = useStore(sharing, ({ replay }) => replay !== undefined)
+  const hint = isComparison ? shareText("comparison") : t(isReplay ? "share>hintWithReplay" : "share>hint")
   return (
     <>
       <p className="text-muted">{hasMoments ? t("share>hintWithMoments") : hint}</p>

@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from "react"
-import { closeSharing } from "../../cluster/sharing/sharing.ts"
+import { closeSharing, sharing } from "../../cluster/sharing/sharing.ts"
 import { ExtraTimeLink } from "../../learning/course/extra-time-link.tsx"
 import { siteLink } from "../../learning/course/page-link.ts"
 import { SharePanel } from "../../learning/share/share-panel.tsx"
@@ -29,7 +29,7 @@ const ImportedScenarioShare = lazyComponent(
 export function Share(): ReactNode {
   const t = useText()
   const subjects = useSubjects()
-  const [chosen, setChosen] = useState<Subject["type"]>()
+  const [chosen, setChosen] = useState<Subject["type"] | undefined>(sharing.getState().replay && "cluster")
   const [includesNotes, setIncludesNotes] = useState(true)
   const subject = subjects.find(({ type }) => type === chosen) ?? subjects[0]
   function formsOf(shown: Subject): ReactNode {

@@ -64,6 +64,7 @@ import {
   showMoments,
   showSpeed,
 } from "./world.ts"
+import type { Journey } from "../../../worker/protocol/visits.ts"
 import type { DiagramRequest } from "../../../worker/protocol/diagram.ts"
 import { noteClusterContents } from "./contents.ts"
 import { hideAddonNamespaces } from "./addon-namespaces.ts"
@@ -85,6 +86,7 @@ const pendingRequests = new PendingRequests()
 const pendingPlayback = new PendingPlayback()
 const responseListeners = new Set<(response: WorkerResponse) => void>()
 const frameListeners = new Set<() => void>()
+const journeyListeners = new Set<(journeys: readonly Journey[], since: Micros) => void>()
 const inputListeners = new Set<() => void>()
 /** The requests that add an input to the recording. */
 const inputRequests: ReadonlySet<WorkerRequest["type"]> = new Set([
@@ -171,6 +173,12 @@ export const onResponse = (listener: (response: WorkerResponse) => void): void =
 export function onFrame(listener: () => void): () => void {
   frameListeners.add(listener)
   return () => frameListeners.delete(listener)
+}
+
+/** Calls the listener with the requests that a frame brings, and the time of the frame before. */
+export function onJourneys(listener: (journeys: readonly Journey[], since: Micros) => void): () => void {
+  journeyListeners.add(listener)
+  return () => journeyListeners.delete(listener)
 }
 
 /** Calls the listener after each request that adds an input to the recording. Returns a function that unsubscribes. */
@@ -598,6 +606,7 @@ function applyFrame(frame: Frame): void {
   hideAddonNamespaces()
   noteClusterContents()
   for (const listener of frameListeners) listener()
+  if (frame.journeys) for (const listener of journeyListeners) listener(frame.journeys, before.now)
   if (needsNextFrame(frame, before)) frameScheduler.soon()
   else if (frame.isIdle && !showsRequests(world.getState())) frameScheduler.atNextSecond()
 }

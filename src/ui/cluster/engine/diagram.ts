@@ -31,13 +31,14 @@ export function mergeDiagram(before: DiagramData, changed: DiagramData | undefin
 /** Applies a frame's view of the branch that is shown beside the current one. */
 export function mergeOtherBranch(before: Scene | undefined, view: OtherBranchView | undefined): Scene | undefined {
   if (!view) return before
+  const visits = reuse(before?.diagram.visits, view.diagram.visits)
   return {
     branch: view.branch,
     now: view.now,
     hosts: byName(before?.hosts, view.hosts),
     nodes: byName(before?.nodes, view.nodes),
     traffic: mergeFlows(before?.traffic ?? noFlows, view.traffic),
-    diagram: mergeDiagram(before?.diagram ?? {}, view.diagram),
+    diagram: mergeDiagram(before?.diagram ?? {}, { ...view.diagram, ...(visits && { visits }) }),
   }
 }
 

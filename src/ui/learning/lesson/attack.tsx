@@ -1,9 +1,11 @@
-import { Play, RotateCcw, Zap } from "lucide-react"
+import { Link, Play, RotateCcw, Zap } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import type { Attack, Lesson } from "../../../teaching/lessons/contract.ts"
 import type { ScenarioRunView } from "../../../worker/protocol/scenario.ts"
 import { pace } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { shareReplay } from "../../cluster/sharing/sharing.ts"
+import { currentDisplay } from "../../stage/diagram/direction.ts"
 import { useText } from "../../widgets/text.ts"
 import { Card } from "../../widgets/card.tsx"
 import { GoalIcon } from "./goal-icon.tsx"
@@ -31,7 +33,8 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
   const t = useText()
   useAttackFigure(attack)
   const current = useWorld(({ scenarioRun }) => scenarioRun?.goals)
-  const hasStarted = useWorld(({ scenarioRun }) => scenarioRun?.marks.some(({ name }) => name === attack.id) ?? false)
+  const startedAt = useWorld(({ scenarioRun }) => scenarioRun?.marks.find(({ name }) => name === attack.id)?.at)
+  const hasStarted = startedAt !== undefined
   const isRunning = useWorld(({ playing, skipping }) => playing || skipping)
   // The report of an attack that was undone stays in view while the learner fixes what failed.
   const [undone, setUndone] = useState<ScenarioRunView["goals"]>()
@@ -50,6 +53,10 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
     setUndone(current?.filter(({ state }) => state !== "open"))
     undoAttack(attack)
     if (attack.compares) revealTab("terminal")
+  }
+  const shareFrom = (from: number): void => {
+    const { parts, exclude } = currentDisplay()
+    shareReplay({ from, speed: Math.ceil(attack.speed), show: parts, exclude })
   }
   return (
     <Card icon={Zap} title={t("lesson>attack>title")} waits={waits}>
@@ -77,6 +84,17 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
           {waits && !hasStarted && undone && t("lesson>attack>previous")}
         </output>
       </TaskStatusSlot.Content>
+      {attack.compares && isOver && startedAt !== undefined && (
+        <Button
+          icon={Link}
+          variant="secondary"
+          className="w-fit"
+          onClick={() => shareFrom(startedAt)}
+          data-testid="share-replay"
+        >
+          {t("lesson>attack>share")}
+        </Button>
+      )}
       <Hints hints={attack.hints} opened={opened} values={values} />
       {waits && (
         <TaskActions>

@@ -2,11 +2,15 @@ import { use, useEffect } from "react"
 import { seconds } from "../../../core/base/time.ts"
 import type { Attack } from "../../../teaching/lessons/contract.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { useDirection } from "../../stage/diagram/direction.ts"
 import { setHistoryRange, showView, useDiagramView } from "../../view-state/diagram-view.ts"
 import { closePane, closeTab, settings, showSheet } from "../../view-state/settings.ts"
 import { RendersInPlace } from "../../widgets/slot.tsx"
 
-/** Gives the stage to an attack that compares two workloads: the diagram while it runs, and then their History. */
+/**
+ * Gives the stage to an attack that compares two workloads. A diagram that counts their visitors stays at the end. Any
+ * other gives way to their History.
+ */
 export function useAttackFigure({ id, goals, compares }: Attack): void {
   const names = use(RendersInPlace) ? undefined : compares
   const from = useWorld(({ scenarioRun }) => scenarioRun?.marks.find(({ name }) => name === id)?.at)
@@ -15,16 +19,17 @@ export function useAttackFigure({ id, goals, compares }: Attack): void {
     return times.every((time) => time !== undefined) ? times.toSorted((a, b) => b - a)[0] : undefined
   })
   const isHistoryShown = useDiagramView(({ view }) => view === "history")
+  const drawsVisitors = useDirection(({ display }) => display.parts.includes("users"))
   useEffect(() => {
     if (!names || from === undefined) return undefined
     closeTab("editor")
     // A listener would not notice that the terminal has closed.
     if (!settings.getState().screenReader) closePane("dock")
     showSheet("diagram")
-    if (until === undefined) return undefined
+    if (until === undefined || drawsVisitors) return undefined
     showView("history")
     return () => void showView("cluster")
-  }, [names, from, until])
+  }, [names, from, until, drawsVisitors])
   // The History view forgets its range when the learner looks at another view.
   useEffect(() => {
     if (names && isHistoryShown && from !== undefined && until !== undefined)

@@ -1,11 +1,11 @@
 import { useEffect, useRef } from "react"
+import { hasFailed } from "../../../worker/protocol/browser.ts"
 import { urlOfTyped } from "../../../core/base/url.ts"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import { filledIn } from "../../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../../teaching/lessons/lesson-state.ts"
 import { closeBrowser, openPage, revealBrowser } from "../../tools/actions/open-page.ts"
 import { inHistory, useWorld, world } from "../../cluster/engine/world.ts"
-import { hasFailed } from "../../tools/browser/visit-text.ts"
 import { act } from "../../cluster/engine/connection.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 

@@ -43,7 +43,7 @@ export function callLinks(t: Text, { graph, appearances }: Facts, rects: Readonl
     state: isFailing ? "broken" : "active",
     colour: appearances.get(from)?.colour,
     label: t("views>call>label"),
-    isCall: true,
+    purpose: "call",
     isOnDemand: calls.length > permanentMax && !(isFailing && i < permanentMax),
   }))
 }

@@ -17,7 +17,8 @@ import type { DiagramView } from "../../../teaching/lessons/contract.ts"
 import { KnowledgeGate } from "../../tools/knowledge/knowledge-bar.tsx"
 import { useShownPanels } from "./panels/shown.ts"
 import { allowSlowMotion } from "../../cluster/engine/command-log.ts"
-import { useDirection } from "./direction.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
+import { useDirection, useDirectionSource } from "./direction.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { awaitedIncident } from "../../navigation/screen.ts"
 import { useShowsStrip } from "./history/use-strip.ts"
@@ -60,6 +61,9 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   useEffect(trackCaptions, [])
   useFirstHeartbeatMark()
   const view = useDiagramView((state) => state.view)
+  // The sandbox says what an action caused, and leaves other messages to the views that are about them.
+  const isSandbox = useScreen(({ type }) => type === "sandbox") && !isEmbedded
+  useDirectionSource("sandbox", isSandbox && view === "cluster" ? { messages: "writes", wording: "plain" } : undefined)
   const wantsPair = useDiagramView((state) => state.sideBySide)
   const hasMenu = useFocus(({ menu }) => menu !== undefined)
   const error = useWorld(({ diagram }) => diagram.error)

@@ -15,7 +15,7 @@ import {
 import { sendDirection } from "../../cluster/engine/connection.ts"
 
 /** Later sources override earlier ones, field by field. The user's choices come from the diagram's menu, which a lecture hides. */
-const sources = ["commands", "embed", "scenario", "lesson", "replay", "user", "moment"] as const
+const sources = ["sandbox", "commands", "embed", "scenario", "lesson", "replay", "link", "user", "moment"] as const
 type Source = (typeof sources)[number]
 
 /** What the diagram draws, with every default filled in. */

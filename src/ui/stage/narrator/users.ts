@@ -1,9 +1,9 @@
 // What the cluster's users experience: the Browser's visits, and the simulated traffic.
 import { groupBy } from "../../../core/base/group.ts"
-import type { Page, Visit } from "../../../worker/protocol/browser.ts"
+import { hasFailed, type Page, type Visit } from "../../../worker/protocol/browser.ts"
 import type { SpanView } from "../../../worker/protocol/traffic.ts"
 import type { World } from "../../cluster/engine/world.ts"
-import { hasFailed, resultText, serverOf, versionOf } from "../../tools/browser/visit-text.ts"
+import { resultText, serverOf, versionOf } from "../../tools/browser/visit-text.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { nextAvailability, resultsMax, type Availability } from "./availability.ts"
 

@@ -3,14 +3,14 @@ import type { ReactNode } from "react"
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { hostOf } from "../../../core/base/url.ts"
-import type { Page, Visit } from "../../../worker/protocol/browser.ts"
+import { hasFailed, type Page, type Visit } from "../../../worker/protocol/browser.ts"
 import { act } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { showRequestPath, useCanShowPaths } from "../actions/request-path.ts"
 import { setSelection } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
 import { IconButton } from "../../widgets/icon-button.tsx"
-import { hasFailed, resultText, serverOf, versionOf } from "./visit-text.ts"
+import { resultText, serverOf, versionOf } from "./visit-text.ts"
 
 /** Whether the headers are shown. */
 export const responseDetails = createStore<boolean>()(() => false)

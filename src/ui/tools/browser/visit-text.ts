@@ -1,8 +1,6 @@
 import type { Visit } from "../../../worker/protocol/browser.ts"
 import { errorCodes } from "./error-page.tsx"
 
-export const hasFailed = ({ result }: Pick<Visit, "result">): boolean => typeof result === "string" || result >= 400
-
 export const resultText = ({ result }: Pick<Visit, "result">): string =>
   typeof result === "string" ? errorCodes[result] : String(result)
 

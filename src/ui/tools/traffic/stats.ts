@@ -151,25 +151,6 @@ export function latencyText(value: number): string {
   return `${(value / 1_000_000).toFixed(1)} s`
 }
 
-const justNowMicros = seconds(3)
-
-/** The addresses that responded in the last few seconds, and those that failed. */
-export function addressesOf(
-  { spans }: Pick<FlowView, "spans">,
-  now: Micros,
-): { readonly answering: readonly string[]; readonly failing: readonly string[] } {
-  const [answering, failing] = [new Set<string>(), new Set<string>()]
-  for (let i = spans.length - 1; i >= 0 && (spans[i]?.at ?? 0) >= now - justNowMicros; i--) {
-    const span = spans[i] as SpanView
-    if (span.at >= now) continue
-    for (const endpoint of Object.keys(span.endpoints)) answering.add(addressOf(endpoint))
-    for (const endpoint of Object.keys(span.failing)) failing.add(addressOf(endpoint))
-  }
-  return { answering: [...answering], failing: [...failing] }
-}
-
-const addressOf = (endpoint: string): string => endpoint.slice(0, endpoint.lastIndexOf(":"))
-
 /** The recent successes and failures of each endpoint, sorted by address. */
 export function endpointsOf(
   { spans }: Pick<FlowView, "spans">,

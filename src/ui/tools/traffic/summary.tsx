@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useState, type ReactNode } from "react"
 import type { FlowView } from "../../../worker/protocol/traffic.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
-import { secondOf } from "./service-rates.ts"
+import { secondOf } from "./service-flows.ts"
 import { outcomeText, recentStatsOf } from "./stats.ts"
 
 const announcementGapMillis = 2_000

@@ -42,6 +42,8 @@ export class ConnectionTrace {
   /** Why it failed, such as "refused". */
   failure = ""
   answeredAt: Micros | undefined
+  /** Set if its server is a proxy. */
+  proxyDecision: ProxyDecision | undefined
   #source: string
   #to: Endpoint
   #addresses: PacketAddresses
@@ -176,8 +178,9 @@ export class ConnectionTrace {
     } else if (actor) this.#deliver(now, host, actor)
   }
 
-  proxied(now: Micros, { kind, host, path, object, rule }: ProxyDecision): void {
+  proxied(now: Micros, decision: ProxyDecision): void {
     if (!this.#serverPlace) return
+    const { kind, host, path, object, rule } = (this.proxyDecision = decision)
     this.#add(now, {
       kind: object === undefined ? "proxyNoRule" : "proxyRule",
       place: this.#serverPlace,

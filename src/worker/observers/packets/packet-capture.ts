@@ -8,6 +8,7 @@ import type {
   PacketTap,
   ProxyDecision,
   RoutingLog,
+  Verdict,
 } from "../../../machine/net/packet-tap.ts"
 import type { RoutingResult } from "../../../machine/net/routing-result.ts"
 import type { LinkOutcome } from "../../../machine/net/rules.ts"
@@ -26,6 +27,7 @@ import {
 } from "../../../core/sim/types.ts"
 import { CapturedRequest } from "./captured-request.ts"
 import { ConnectionTrace } from "./connection-trace.ts"
+import type { JourneyLog } from "./journey-log.ts"
 import { addressOf } from "./places.ts"
 
 /** Except for the learner's, at most one request per process is captured in each interval of this length. */
@@ -48,10 +50,11 @@ function remember<K, V>(table: Map<K, V>, key: K, value: V): void {
 
 /**
  * Records the paths of requests in one kernel. It always captures the learner's, which are rare, and a sample of the
- * others only while `capturesAll` is set.
+ * others only while `capturesAll` is set. It also traces those that `journeys` asks for, without keeping them.
  */
 export class PacketCapture implements PacketTap {
   capturesAll = false
+  journeys: JourneyLog | undefined
   /** Requests that begin later are ignored. */
   until: Micros = never
   /** Increases whenever a captured request changes. */
@@ -92,7 +95,8 @@ export class PacketCapture implements PacketTap {
   departing(context: Context, departure: Departure): void {
     // Flow numbers are reused.
     this.#byFlow.delete(departure.flow)
-    const trace = this.#begin(context, departure)
+    const captured = this.#begin(context, departure)
+    const trace = this.#offer(context, departure, captured) ?? captured
     if (trace) remember(this.#byFlow, departure.flow, trace)
   }
 
@@ -151,8 +155,14 @@ export class PacketCapture implements PacketTap {
     this.#serving.get(cause)?.proxied(now, decision)
   }
 
+  concluded({ now, self }: Context, flow: string, number: number, verdict: Verdict): void {
+    if (verdict === "unresolved") this.journeys?.addUnsent(now, flow)
+    else this.journeys?.conclude(self, `${flow}/${number}`, verdict)
+  }
+
   arrived(event: Event, host: Host, actor: Actor | undefined): void {
     const { body } = event
+    this.journeys?.onEvent(event.to, body)
     this.#isFollowed = event.followed
     if (event.followed && actor && sessionMessages.has(body.type)) remember(this.#sessions, actor.id, true)
     if (this.#inFlight.size === 0 && this.#serving.size === 0 && this.#probes.size === 0 && !("passage" in body)) return
@@ -194,6 +204,15 @@ export class PacketCapture implements PacketTap {
     this.version++
     trace.replied(at, host, body.type === "local/refused" ? { error: { code: "refused" } } : body)
     return trace.state === "returning" ? trace : undefined
+  }
+
+  #offer(context: Context, departure: Departure, captured: ConnectionTrace | undefined): ConnectionTrace | undefined {
+    const host = this.#host(context.host)
+    const actor = host.actors[slotOf(context.self)]
+    // A proxy's connection continues its client's journey.
+    if (!actor || (captured && this.#parents.get(captured)?.proxyDecision)) return undefined
+    const traceOf = (): ConnectionTrace => captured ?? new ConnectionTrace(context.now, host, actor, departure)
+    return this.journeys?.offer(context.now, host, actor, departure, traceOf)
   }
 
   #begin(context: Context, departure: Departure): ConnectionTrace | undefined {

@@ -18,6 +18,7 @@ export interface Description extends Partial<
     GraphObject,
     | "look"
     | "count"
+    | "wanted"
     | "detail"
     | "problem"
     | "revision"

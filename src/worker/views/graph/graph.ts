@@ -18,6 +18,11 @@ import { withStopReason, type ProbeReader } from "../probes.ts"
 import type { PodActivity } from "../pod-activity.ts"
 import { callsBetween } from "./calls.ts"
 import { deletionOf, terminatingFrames } from "./deletion.ts"
+import { versionOf, withSlots } from "./desired-state.ts"
+import { edgesByRules } from "./service-rules.ts"
+import type { Tables } from "../../../machine/net/netfilter.ts"
+import { nodeStatus } from "../node-view.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { withPodLoads } from "./load.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
@@ -35,6 +40,10 @@ interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | 
   readonly runtime?: RuntimeFacts | undefined
   readonly probes?: ProbeReader | undefined
   readonly delivery?: DeliveryFacts | undefined
+  /** The netfilter tables of the nodes, by name. */
+  readonly tables?: ReadonlyMap<string, Tables> | undefined
+  /** The time of day. */
+  readonly instant?: number | undefined
   readonly activityOf?: ((pods: readonly Pod[]) => PodActivity) | undefined
   /** The Pods that fail requests or are slow, by key. */
   readonly strain?: Readonly<Record<string, Fact>> | undefined
@@ -52,6 +61,8 @@ export function viewGraph(
     runtime,
     probes,
     delivery,
+    tables = new Map(),
+    instant,
     strain,
     activityOf,
   }: GraphOptions = {},
@@ -89,7 +100,13 @@ export function viewGraph(
   // A DNS outage breaks every application, so it shows even while kube-system is hidden.
   const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)
   if (dns?.object.problem) described.push(dns)
-  const connected = connect(described, index)
+  const declared = connect(described, index)
+  // A node that has lost contact keeps old rules, which say nothing about the others.
+  const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
+  const connected = {
+    objects: withoutPods ? declared.objects : withSlots(declared.objects, index, instant),
+    edges: edgesByRules(declared, inContact),
+  }
   const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)
   const activity = withoutCauses || pods.length > podsMax ? undefined : activityOf?.(pods)
   const measured = activity ? { ...connected, objects: withPodLoads(connected, activity.coresUsed) } : connected
@@ -101,6 +118,17 @@ export function viewGraph(
     omitted: visible.length - keys.length,
     unscheduled: index.pods.filter(({ spec }) => !spec?.nodeName).length,
   }
+}
+
+function isInContact({ all }: ObjectIndex, name: string): boolean {
+  const node = all.get(`nodes/${name}`) as JsonObject | undefined
+  return node !== undefined && nodeStatus(node) !== "unknown"
+}
+
+/** The spec of a Pod, or of the Pods that a controller creates. */
+function podSpecOf(object: ApiObject): Pod["spec"] | undefined {
+  const { spec } = object as { readonly spec?: { readonly template?: Partial<Pod> } }
+  return object.kind === "Pod" ? (object as Pod).spec : spec?.template?.spec
 }
 
 function withClosedPort({ object, references }: Described, index: ObjectIndex, runtime: RuntimeFacts): Described {
@@ -141,6 +169,7 @@ export function describeObject(key: string, objects: ObjectTracker, index: Objec
       role,
       look: view.look,
       workload,
+      version: kind === customResource ? undefined : versionOf(podSpecOf(source)),
       ...content,
       ...deletionOf(source, content.status),
     },

@@ -4,6 +4,7 @@ import type { Description } from "./contract.ts"
 export const readyReplicas = (ready = 0, desired = 0): Description => ({
   status: { say: "ready", about: { ready, desired } },
   count: `${ready}/${desired}`,
+  wanted: desired,
 })
 
 interface Condition {

@@ -5,8 +5,8 @@ import { useAppearances } from "../cards/appearance.ts"
 import { useDisplay } from "../direction.ts"
 import { Empty } from "../empty.tsx"
 import { useHasManyPods } from "../request.ts"
-import { useRequests } from "../requests.ts"
-import { useGraph } from "../scene.ts"
+import { useGraph, useVisits } from "../scene.ts"
+import { JourneyLayer } from "../visits/journey-layer.tsx"
 import { applicationSubject, shownGraph } from "./layout.ts"
 import { withSampledPods } from "./table.ts"
 
@@ -21,11 +21,15 @@ export function ApplicationView(): ReactNode {
     [whole, isSampled, display],
   )
   const appearances = useAppearances(whole)
-  const requests = useRequests(whole)
+  const visits = useVisits()
   const subject = useMemo(
-    () => applicationSubject({ graph, appearances, requests, isSampled }),
-    [graph, appearances, requests, isSampled],
+    () => applicationSubject({ graph, appearances, visits, isSampled }),
+    [graph, appearances, visits, isSampled],
   )
   const isEmpty = graph.objects.every(({ key }) => key === "services/default/kubernetes")
-  return isEmpty ? <Empty text={t("views>application>empty")} /> : <Canvas subject={subject} />
+  return isEmpty ? (
+    <Empty text={t("views>application>empty")} />
+  ) : (
+    <Canvas subject={subject}>{(_, layout) => <JourneyLayer layout={layout} />}</Canvas>
+  )
 }

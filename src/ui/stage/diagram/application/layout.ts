@@ -1,22 +1,24 @@
 import { groupBy } from "../../../../core/base/group.ts"
-import type { GraphEdge, GraphObject, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
-import type { DiagramPart } from "../../../../world/scenarios/direction.ts"
+import type { GraphEdge, GraphObject, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
+import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Display } from "../direction.ts"
-import { serviceRateText } from "../../../tools/traffic/service-rate-text.ts"
 import { callLinks } from "../call-links.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, objectCard, terminatingPhrase } from "../cards/object-card.ts"
+import { partOf } from "../cards/parts.ts"
 import { podCard, podHeight } from "../cards/pod-card.ts"
-import { slots } from "../layout/arrange.ts"
+import { flow, slots } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
+import type { Link } from "../layout/router.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { across, alongLeft, labelSize, type Wire } from "../layout/wire.ts"
 import { centre, type Point, type Rect } from "../rect.ts"
-import type { Requests } from "../requests.ts"
 import { factText } from "../scene.ts"
+import { allLinks, drawnLinks } from "../visits/flow-links.ts"
+import { sourceCards } from "../visits/source-card.ts"
 import { columnsOf, type Column } from "./columns.ts"
 import { deliveryWires, gutterWidth, isDelivery, placeDelivery } from "./delivery.ts"
 import { tabulate, type ColumnRole, type Table } from "./table.ts"
@@ -24,7 +26,7 @@ import { tabulate, type ColumnRole, type Table } from "./table.ts"
 export interface ApplicationFacts {
   readonly graph: ObjectGraph
   readonly appearances: ReadonlyMap<string, Appearance>
-  readonly requests: Requests
+  readonly visits: Visits
   /** Whether the graph has only a few Pods of each workload. */
   readonly isSampled: boolean
 }
@@ -40,21 +42,6 @@ const roleGaps = [20, 16, 14, 12, 10]
 const offCentreMax = 40
 /** Between rows, by level of detail. */
 const rowGaps = [20, 14, 10, 6, 5]
-
-const partsByRole: Readonly<Partial<Record<Role, DiagramPart>>> = {
-  gateway: "routes",
-  route: "routes",
-  service: "services",
-  revision: "replicasets",
-  workload: "workloads",
-  attachment: "config",
-  volume: "storage",
-  binding: "rbac",
-  permissions: "rbac",
-}
-
-const partOf = ({ kind, role }: GraphObject): DiagramPart | undefined =>
-  kind === "PersistentVolumeClaim" ? "storage" : kind === "ServiceAccount" ? "rbac" : partsByRole[role]
 
 /**
  * The graph without the parts that are not shown, except for the objects that `include` names. Without ReplicaSets, a
@@ -83,10 +70,16 @@ export function applicationSubject(facts: ApplicationFacts): Subject {
     key: table.columns.join(),
     comfortableWidth: () => 100 + 220 * table.columns.length,
     load: objects.length + objects.filter(({ problem, drift }) => problem || drift?.length).length,
-    links: (t, rects) => callLinks(t, facts, rects),
+    links: (t, rects) => [...sourceLinks(facts, rects), ...callLinks(t, facts, rects)],
     draw: (sheet) => drawApplication(sheet, facts, table),
   }
 }
+
+/** From each source to the first cards on its way. */
+const sourceLinks = ({ visits, graph }: ApplicationFacts, rects: ReadonlyMap<string, Rect>): readonly Link[] =>
+  drawnLinks(allLinks(visits, graph), (id) => rects.has(id))
+    .filter(({ from }) => visits.sources.some(({ id }) => id === from))
+    .map((link) => ({ ...link, purpose: "flow" }))
 
 const noPodsId = (service: string): string => `no-pods:${service}`
 
@@ -98,7 +91,10 @@ function drawApplication(sheet: Sheet, facts: ApplicationFacts, table: Table): D
   const tableWidth = Math.max(...columns.map((column) => column.x + column.width)) + margin + density.padX
   const width = gutter > 0 ? Math.max(tableWidth + gutter, Math.min(sheet.pane.width, deliveryWidthMin)) : tableWidth
   const area = { x: margin, width: width - gutter - 2 * margin }
-  const tableTop = margin + placeDelivery(sheet, facts.graph, facts.appearances, { ...area, y: margin })
+  const sources = sourceCards(sheet, { sources: facts.visits.sources, hosts: [], named: [] }, area.width)
+  const sourcesHeight = flow(sheet, sources, { ...area, y: margin }, { gap: density.gap })
+  const deliveryTop = margin + (sourcesHeight > 0 ? sourcesHeight + density.gap : 0)
+  const tableTop = deliveryTop + placeDelivery(sheet, facts.graph, facts.appearances, { ...area, y: deliveryTop })
   const gap = rowGaps[density.level] ?? 0
   const hasHeadings = table.rows.length > 0 && columns.length === table.columns.length
   const headings = (hasHeadings ? columns : []).map(({ roles: [role = "pod"], ...column }) => {
@@ -150,7 +146,7 @@ const isDeadEnd = ({ role, look, problem, key, workload }: GraphObject): boolean
 /** Places the objects of one workload. Returns the height. */
 function placeRow(
   sheet: Sheet,
-  { appearances, requests }: ApplicationFacts,
+  { appearances }: ApplicationFacts,
   table: Table,
   { key, namespace, objects }: Table["rows"][number],
   columns: readonly Column[],
@@ -164,7 +160,6 @@ function placeRow(
       const first = objects.find((each) => each.role === "pod" && factText(t, each.problem) === problem)
       return podCard(sheet, appearance, width, { showsNode: true, showsProblem: first?.key === own })
     }
-    const traffic = requests.byService.get(own)
     const isBrief =
       (table.rows.length > detailedMax ||
         density.level === level.packed ||
@@ -176,7 +171,6 @@ function placeRow(
       showsKind: !isBrief || columns.length < table.columns.length || density.level === level.spacious,
       showsNamespace,
       width,
-      note: traffic && serviceRateText(t, traffic),
     })
   }
   const noPods: Card = {
@@ -235,11 +229,7 @@ function routeOf(from: Rect, to: Rect, { type }: GraphEdge): readonly Point[] {
   return [startY, endY].map((y) => ({ x: centre(from).x, y }))
 }
 
-function wiresOf(
-  { t, rects }: Sheet,
-  { graph, appearances, requests }: ApplicationFacts,
-  table: Table,
-): readonly Wire[] {
+function wiresOf({ t, rects }: Sheet, { graph, appearances }: ApplicationFacts, table: Table): readonly Wire[] {
   const deadEnds = graph.objects
     .filter(isDeadEnd)
     .map(({ key }): GraphEdge => ({ from: key, to: noPodsId(key), type: "selects", state: "broken" }))
@@ -257,6 +247,7 @@ function wiresOf(
       const label = gap >= textWidth(words, labelSize) && !ends.some((end) => labelled.has(end)) ? words : undefined
       for (const end of ends) labelled.add(end)
       const colour = edge.type === "selects" ? appearances.get(edge.from)?.colour : undefined
-      return [{ ...edge, points: routeOf(from, to, edge), label, colour, requests: requests.along(edge) }]
+      const purpose = edge.type === "selects" || edge.type === "routes" ? "flow" : undefined
+      return [{ ...edge, purpose, points: routeOf(from, to, edge), label, colour }]
     })
 }

@@ -50,7 +50,7 @@ export function nodeOf(box: Box, { isHeading, isNamed, parent, selection, tabSto
     width,
     height,
     measured: { width, height },
-    zIndex: subject === undefined ? 1 : 0,
+    zIndex: subject === undefined ? 2 : 0,
     selected: !isHeading && box.frame !== "pod" && selection === (subject ?? id),
     ...(description !== undefined && !isButton && { ariaRole: "img", ariaLabel: description }),
     domAttributes: attributes,
@@ -65,6 +65,8 @@ const frames: Readonly<Record<Frame, string>> = {
   quiet: "diagram-card p-0 bg-surface",
   group: "diagram-group",
   tray: "rounded-[10px] border border-dashed border-line-strong",
+  pill: "rounded-[20px] border border-line-strong bg-raised",
+  port: "rounded-card border border-line-strong bg-raised",
   pod: "rounded-2xl border-2 border-identity",
 }
 

@@ -25,7 +25,7 @@ import { Pointers, useNotes } from "./pointers.tsx"
 import { useCamera } from "./use-camera.ts"
 import { useCardEvents } from "./use-cards.ts"
 import { useLayout, useReused, useSize } from "./use-layout.ts"
-import { edgesOf, isDrawn, isFaded, RequestDots, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
+import { edgesOf, isDrawn, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
 
 interface Props {
   readonly subject: Subject
@@ -159,7 +159,6 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const end = useEndInFocus(layout.wires)
   const wires = useMemo(() => layout.wires.filter((wire) => isDrawn(wire, end)), [layout, end])
   const edges = useReused(useMemo(() => edgesOf(wires, end), [wires, end]))
-  const busyWires = wires.filter((wire) => wire.requests && !isFaded(wire, end))
 
   const overflows = bounds.width > paneWidth + 1 || bounds.height > paneHeight + 1
   const extent = useMemo((): [[number, number], [number, number]] => {
@@ -204,7 +203,6 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
             className="absolute"
             style={{ left: exported?.x, top: exported?.y, width: exported?.width, height: exported?.height }}
           />
-          {busyWires.length > 0 && <RequestDots wires={busyWires} size={geometry} />}
           {!isReadOnly && (
             <Pointers notes={notes} bounds={bounds} highlighted={highlighted.filter((rect) => rect !== podFrame)} />
           )}

@@ -1,4 +1,5 @@
 import type { Layout } from "../layout/layout.ts"
+import { pointsAlong } from "../layout/wire.ts"
 import { segmentsOf, sidesOf, type Rect, type Size } from "../rect.ts"
 
 /** The places in a layout without their content, which changes far more often. */
@@ -14,7 +15,7 @@ export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geom
   const covers = boxes.filter(({ id, frame }) => frame !== "group" && frame !== "pod" && !id.startsWith("empty:"))
   const grids = [...rects].filter(([id]) => id.startsWith("grid:"))
   const borders = boxes.filter(({ frame }) => frame === "group" || frame === "pod").flatMap(({ rect }) => sidesOf(rect))
-  const segments = wires.filter(({ isOnDemand }) => !isOnDemand).flatMap(({ points }) => segmentsOf(points))
+  const segments = wires.filter(({ isOnDemand }) => !isOnDemand).flatMap((wire) => segmentsOf(pointsAlong(wire)))
   return {
     width,
     height,

@@ -3,6 +3,7 @@ import {
   ArrowUp,
   Ban,
   Box,
+  Cable,
   CalendarClock,
   Cloud,
   Container,
@@ -22,6 +23,7 @@ import {
   Server,
   Snowflake,
   Split,
+  SquareTerminal,
   TriangleAlert,
   Unplug,
   Users,
@@ -41,7 +43,9 @@ import { spanWidth, statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { EtcdRevision } from "../cards/etcd-revision.tsx"
 import { useCan } from "../../../cluster/engine/policy.ts"
+import { Tally } from "../visits/tally.tsx"
 import { Bar } from "./bar.tsx"
+import { Slots } from "./slots.tsx"
 
 const icons: Readonly<Record<IconName, LucideIcon>> = {
   pod: Box,
@@ -62,6 +66,8 @@ const icons: Readonly<Record<IconName, LucideIcon>> = {
   scheduler: CalendarClock,
   process: Cpu,
   laptop: Laptop,
+  terminal: SquareTerminal,
+  tunnel: Cable,
   registry: Package,
   "load-balancer": Split,
   users: Users,
@@ -161,6 +167,10 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
       return <ProbeResults span={span} />
     case "silence":
       return <HeartbeatSilence name={span.node} />
+    case "slots":
+      return <Slots span={span} />
+    case "tally":
+      return <Tally span={span} />
     case "ring":
       return <HeartbeatRing name={span.node} size={span.size} />
     case "heartbeat":

@@ -1,18 +1,15 @@
-import { memo, useEffect, useRef, type ReactNode } from "react"
+import { memo, type ReactNode } from "react"
 import type { Edge, EdgeProps } from "reactflow"
-import { onFrame } from "../../../cluster/engine/connection.ts"
-import { world } from "../../../cluster/engine/world.ts"
 import { useFocus } from "../../../view-state/diagram-focus.ts"
 import { useSettings } from "../../../view-state/settings.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { arrowheadOf, labelSize, pathOf, type Wire } from "../layout/wire.ts"
-import type { Size } from "../rect.ts"
 
 export type WireEdge = Edge<{ readonly wire: Wire; readonly isFaded: boolean }, "wire">
 
-function colourOf({ state, requests, colour }: Wire): string {
-  if (state === "broken" || requests === "failing") return "var(--problem)"
-  return (state === "active" && colour) || "var(--line-strong)"
+function colourOf({ purpose, state, colour }: Wire): string {
+  if (state === "broken") return "var(--problem)"
+  return ((state === "active" || purpose === "control") && colour) || "var(--line-strong)"
 }
 
 /** The card whose wires stand out: the one under the pointer or with the keyboard's focus, or else the selected one. */
@@ -22,7 +19,7 @@ export function useEndInFocus(wires: readonly Wire[]): string | undefined {
   return useFocus(({ hovered, focused }) => [hovered, focused, selection].find(hasWires))
 }
 
-export const isFaded = ({ from, to }: Wire, end: string | undefined): boolean =>
+const isFaded = ({ from, to }: Wire, end: string | undefined): boolean =>
   end !== undefined && from !== end && to !== end
 
 export const isDrawn = ({ from, to, isOnDemand }: Wire, end: string | undefined): boolean =>
@@ -35,7 +32,8 @@ const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   source: wire.from,
   target: wire.to,
   data: { wire, isFaded: isFaded(wire, end) },
-  zIndex: 2,
+  // The curves between the rows pass behind any card in their way.
+  zIndex: wire.isVertical ? 1 : 3,
   // React Flow leaves out its default label only for null, which its types do not allow.
   ariaLabel: null as never,
   domAttributes: { "aria-hidden": true },
@@ -48,7 +46,7 @@ export const edgesOf = (wires: readonly Wire[], end: string | undefined): WireEd
 /** Draws a wire along the route that the layout has computed. */
 export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): ReactNode {
   if (!data) return null
-  const { from, to, points, state, label, labelAt, isCall, requests } = data.wire
+  const { from, to, purpose, points, state, label, labelAt, isTunnel } = data.wire
   const colour = colourOf(data.wire)
   const labelWidth = textWidth(label ?? "", labelSize)
   const [start = { x: 0, y: 0 }, next = start] = points
@@ -60,19 +58,22 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       data-from={from}
       data-to={to}
       data-state={state}
-      data-requests={requests}
+      data-purpose={purpose}
       opacity={data.isFaded ? 0.2 : 1}
       pointerEvents="none"
     >
+      {isTunnel && <path d={pathOf(data.wire)} fill="none" stroke={colour} strokeOpacity="0.25" strokeWidth="16" />}
       <path
-        d={pathOf(points)}
+        d={pathOf(data.wire)}
         fill="none"
         stroke={colour}
-        strokeWidth={requests ? 2 : 1.5}
+        strokeWidth="1.5"
         strokeDasharray={state === "active" ? undefined : "3 4"}
       />
-      <path d={arrowheadOf(points)} fill={colour} />
-      {isCall && <circle cx={start.x} cy={start.y} r="3" fill="var(--raised)" stroke={colour} strokeWidth="1.5" />}
+      {!to.startsWith("junction:") && <path d={arrowheadOf(data.wire)} fill={colour} />}
+      {purpose === "call" && (
+        <circle cx={start.x} cy={start.y} r="3" fill="var(--raised)" stroke={colour} strokeWidth="1.5" />
+      )}
       {label && (
         <g transform={`translate(${baseline.x} ${baseline.y})`}>
           <rect
@@ -91,41 +92,3 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
     </g>
   )
 })
-
-const dotSpacing = 36
-const dotStep = 7
-const dotStepMillisMin = 90
-
-/**
- * Dots that move along wires with requests. They share one offset, so that they coincide where wires share a trunk.
- * They step with the engine's frames, because an animation of their own would keep the browser busy in between.
- */
-export function RequestDots({ wires, size }: { readonly wires: readonly Wire[]; readonly size: Size }): ReactNode {
-  const group = useRef<SVGGElement>(null)
-  useEffect(() => {
-    const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
-    let [offset, steppedAt] = [14, 0]
-    return onFrame(() => {
-      const now = performance.now()
-      if (!world.getState().playing || reducedMotion.matches || now - steppedAt < dotStepMillisMin) return
-      steppedAt = now
-      offset = (offset + dotStep) % dotSpacing
-      group.current?.setAttribute("stroke-dashoffset", String(-offset))
-    })
-  }, [])
-  return (
-    <svg
-      aria-hidden="true"
-      width={size.width}
-      height={size.height}
-      fill="none"
-      className="absolute z-4 will-change-transform"
-    >
-      <g ref={group} strokeWidth="6.5" strokeLinecap="round" strokeDasharray={`0 ${dotSpacing}`} strokeDashoffset="-14">
-        {wires.map((wire) => (
-          <path key={`${wire.from} ${wire.to}`} d={pathOf(wire.points)} stroke={colourOf(wire)} />
-        ))}
-      </g>
-    </svg>
-  )
-}

@@ -5,48 +5,26 @@ import type { Text } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
 import type { TagSpan } from "../layout/content.ts"
 import { factText, sentences } from "../scene.ts"
+import { releaseColours, releaseOf } from "./colours.ts"
+import { countsText } from "./slots.ts"
 import { loadText } from "./load-gauge.ts"
 
 /** What every card of an object needs. */
 export interface Appearance {
   readonly object: GraphObject
-  /** The identity colour of its workload. */
+  /** The colour of its release: of its workload, in its own version. */
   readonly colour: string | undefined
+  /** Those of the Pods in its slots. */
+  readonly slotColours?: readonly (string | undefined)[] | undefined
+  /** Whether a workload of the same name, in any namespace, also runs in another version. */
+  readonly hasOtherVersions?: boolean
   /** The box and its edges in words. */
   readonly description: string
   /** The Services that it is or belongs to, where there are too many for wires. */
   readonly tags?: readonly TagSpan[] | undefined
 }
 
-const colourCount = 8
-/** Small clusters use the first colours, which are farthest from the status colours. */
-const preferredCount = 3
 const edgesDescribedMax = 8
-
-/** The slot of each workload that has been drawn, so that it keeps its colour in every view and when others go. */
-const assignedSlots = new Map<string, number>()
-/** The workloads of the last graph. One that returns later gets its colour back only if that is free. */
-let lastDrawn: ReadonlySet<string> = new Set()
-
-/** A new workload's colour follows from its name, unless another workload has it. */
-function identityColours({ objects }: ObjectGraph): ReadonlyMap<string, string> {
-  const workloads = objects.filter(
-    ({ key, role, workload, missing }) => key === workload && !missing && (role === "workload" || role === "pod"),
-  )
-  const uses = Array.from({ length: colourCount }, () => 0)
-  const colours = new Map<string, string>()
-  const knownFirst = workloads.toSorted((a, b) => Number(lastDrawn.has(b.key)) - Number(lastDrawn.has(a.key)))
-  for (const { key, name } of knownFirst) {
-    const fewest = Math.min(...uses)
-    const preferred = assignedSlots.get(key) ?? name.length % preferredCount
-    const slot = lastDrawn.has(key) || uses[preferred] === fewest ? preferred : uses.indexOf(fewest)
-    assignedSlots.set(key, slot)
-    uses[slot] = (uses[slot] ?? 0) + 1
-    colours.set(key, `var(--identity-${slot})`)
-  }
-  lastDrawn = new Set(colours.keys())
-  return colours
-}
 
 function describe(
   t: Text,
@@ -92,10 +70,12 @@ const descriptions = new WeakMap<GraphObject, string>()
 
 /** The appearance of each object, in the graph's order. */
 export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, Appearance> {
-  const colours = identityColours(graph)
+  const colours = releaseColours(graph)
   const objects = new Map(graph.objects.map((object) => [object.key, object]))
   const edgesFrom = groupBy(graph.edges, ({ from }) => from)
   const callsFrom = groupBy(graph.calls ?? [], ({ from }) => from)
+  const releases = graph.objects.filter(({ role }) => role === "pod" || role === "workload")
+  const versions = groupBy(releases, ({ workload }) => releaseOf(workload, undefined))
   const appearanceOf = (object: GraphObject): Appearance => {
     const edges = edgesFrom.get(object.key) ?? []
     const relations = edges.slice(0, edgesDescribedMax).map(({ to, type, state }) => {
@@ -108,11 +88,21 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
       const { kind, name } = objects.get(to) ?? {}
       return t(isFailing ? "views>call>failing" : "views>call>answered", { kind, name })
     })
-    const description = descriptions.get(object) ?? describe(t, object)
+    const description =
+      descriptions.get(object) ??
+      sentences(
+        describe(t, object),
+        countsText(t, object),
+        object.version && t("views>object>version", { version: object.version }),
+      )
     descriptions.set(object, description)
+    const { workload, version } = object
+    const ownerColour = colours.get(releaseOf(workload, objects.get(workload)?.version))
     return {
       object,
-      colour: object.missing ? undefined : colours.get(object.workload),
+      colour: object.missing ? undefined : (colours.get(releaseOf(workload, version)) ?? ownerColour),
+      slotColours: object.slots?.map((slot) => colours.get(releaseOf(workload, slot.version))),
+      hasOtherVersions: (versions.get(releaseOf(workload, undefined)) ?? []).some((each) => each.version !== version),
       description: sentences(description, ...relations, more, ...calls),
     }
   }

@@ -10,6 +10,7 @@ import { textWidth } from "../layout/text-width.ts"
 import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { loadGauge } from "./load-gauge.ts"
+import { countsText, slotsSpan } from "./slots.ts"
 
 /** The frame of an API object: its workload's colour, and how it marks problems and revisions. */
 export function objectFrame({ object, colour, description }: Appearance): Omit<Card, "rows"> {
@@ -46,6 +47,21 @@ export function titleOf(
 /** A status as a shape and words. */
 export const statusOf = ({ density }: Sheet, look: GraphObject["look"], words: string): Phrase =>
   phrase(status(look), text(words, look === "failed" ? "problem" : "muted", density.small))
+
+/** A controller's slots, or else an object's status as a shape. Words follow either. */
+export function stateOf(sheet: Sheet, appearance: Appearance, words: string): Phrase {
+  const slots = appearance.object.look === "terminating" ? undefined : slotsSpan(sheet, appearance)
+  if (!slots) return statusOf(sheet, appearance.object.look, words)
+  return phrase(slots, text(words, "muted", sheet.density.small))
+}
+
+const versionLengthMax = 12
+
+/** The image's tag, in the colour of that release. */
+export const versionBadge = ({ object: { version } }: Appearance): Span | undefined =>
+  version === undefined
+    ? undefined
+    : badge(version.length > versionLengthMax ? `${version.slice(0, versionLengthMax - 1)}…` : version, "new")
 
 /** For a Node or a Namespace. Other objects say it in their status. */
 export const terminatingPhrase = (sheet: Sheet): Phrase => statusOf(sheet, "terminating", sheet.t("status>terminating"))
@@ -141,15 +157,13 @@ export interface ObjectCardOptions {
   readonly showsNamespace?: boolean
   /** Set where the card may be too narrow for the name of its kind. */
   readonly width?: number
-  /** Live figures, such as the request rate. */
-  readonly note?: string | undefined
 }
 
 /** The card of any object but a Pod. */
 export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
   const { t, density, display } = sheet
   const { object, tags = [] } = appearance
-  const { isBrief = false, showsKind = true, showsNamespace = true, note = "", width = Infinity } = options
+  const { isBrief = false, showsKind = true, showsNamespace = true, width = Infinity } = options
   const isKindTooWide = textWidth(object.kind, density.body) + 2 * density.padX > width
   const kind = (isKindTooWide && abbreviations.get(object.kind)) || object.kind
   const isMinimal = isBrief && !object.missing && density.level >= level.snug
@@ -159,15 +173,21 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
   // The problem of a Service without endpoints says why it has none.
   const repeatsProblem = object.role === "service" && object.look === "failed" && object.problem !== undefined
   const showsDetail = isAskedFor || !(isMinimal || (repeatsProblem && density.level >= level.tight))
-  const state = repeatsProblem ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
+  const spellsCounts =
+    object.role === "workload" && object.look !== "terminating" && !isBrief && density.level < level.dense
+  const counts = spellsCounts ? countsText(t, object) : ""
+  const state = repeatsProblem || counts ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
+  const version = object.role === "workload" && (appearance.hasOtherVersions || counts) && versionBadge(appearance)
   return {
     ...objectFrame(appearance),
-    description: sentences(appearance.description, factSentences(sheet, object), note),
+    description: sentences(appearance.description, factSentences(sheet, object)),
     rows: [
       row(
         phrase(...tags, ...titleOf(sheet, { ...object, kind }, { showsKind, showsNamespace }).spans),
-        atEnd(statusOf(sheet, object.look, state)),
+        phrase(version),
+        atEnd(stateOf(sheet, appearance, state)),
       ),
+      detailRow(sheet, counts, "label"),
       factRow(sheet, object),
       ...gaugeRows(sheet, object),
       ...loadRows(sheet, appearance),
@@ -179,7 +199,6 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
             ),
           )
         : [],
-      density.level < level.packed ? detailRow(sheet, note, "label") : [],
       ...driftRows(sheet, object),
       problemRow(sheet, factText(t, object.problem)),
     ],

@@ -6,7 +6,16 @@ import { rowWidth } from "../layout/typeset.ts"
 import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { loadGauge } from "./load-gauge.ts"
-import { detailRow, factRow, factSentences, objectFrame, problemRow, revisionBadge, statusOf } from "./object-card.ts"
+import {
+  detailRow,
+  factRow,
+  factSentences,
+  objectFrame,
+  problemRow,
+  revisionBadge,
+  statusOf,
+  versionBadge,
+} from "./object-card.ts"
 import { podMarkRows, podMarkSentences, shortStatus, withPodMarks } from "./pod-marks.ts"
 
 const iconSizes = [22, 20, 16, 16, 16]
@@ -134,7 +143,11 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const restarts =
     pod !== undefined && pod.restarts > 0 && phrase(badge(t("pod>restarts", { count: pod.restarts }), "quiet"))
   const node = showsNode && phrase(text(pod?.node ? `· ${pod.node}` : "", "reference", density.small))
-  const version = phrase(revision?.stage !== "current" && revisionBadge(sheet, revision))
+  // A rollout that keeps the image has only revision numbers to tell its Pods apart.
+  const rolling = revision?.stage !== "current" && revisionBadge(sheet, revision)
+  const version = phrase((appearance.hasOtherVersions && versionBadge(appearance)) || rolling)
+  const showsOwnVersion = version.spans.length === 0 && !sheet.display.facts.includes("images")
+  const anyVersion = showsOwnVersion ? phrase(versionBadge(appearance)) : version
   // Beside a limit, a bare percentage would be read as a share of that.
   const namesRequest = density.level < level.tight || sheet.display.facts.includes("limits")
   const gauge = load && loadGauge(sheet, load, colour, namesRequest)
@@ -142,9 +155,15 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const facts = row(...asked, density.level < level.packed && gauge)
 
   const second = row(state, restarts, node, atEnd(version))
-  const withKind = row(phrase(text(object.kind, "muted", density.small)), ...second)
+  const kind = phrase(text(object.kind, "muted", density.small))
+  const isPlain = look === "ready" && sheet.display.wording === "plain"
+  const plainState = isPlain ? statusOf(sheet, look, t("status>ready")) : state
   const twoLines = legibleNames.flatMap((name): readonly Form[] => [
-    { unbroken: [[name], withKind], wrapping: [facts] },
+    { unbroken: [row(name, atEnd(anyVersion)), row(kind, state, restarts, node)], wrapping: [facts] },
+    { unbroken: [[name], row(kind, state, restarts, node, atEnd(anyVersion))], wrapping: [facts] },
+    { unbroken: [[name], row(kind, plainState, restarts, node, atEnd(anyVersion))], wrapping: [facts] },
+    { unbroken: [[name], row(state, restarts, node, atEnd(anyVersion))], wrapping: [facts] },
+    { unbroken: [[name], row(kind, ...second)], wrapping: [facts] },
     { unbroken: [[name]], wrapping: [second, facts] },
   ])
   const isRoutine = look === "ready" || look === "unknown"
@@ -169,7 +188,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
     ...(isRoutine && (asked.length > 0 || gauge) ? oneLine(row(...asked, gauge, restarts, version, shape), []) : []),
     ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
     ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
-    ...(mayReduce ? oneLine([shape]) : []),
+    ...(mayReduce ? [...oneLine(row(version, shape)), ...oneLine([shape])] : []),
     ...(density.level === level.packed ? [{ unbroken: [row(names.at(-1), shape)], wrapping: [facts] }] : twoLines),
     wrapped,
   ]

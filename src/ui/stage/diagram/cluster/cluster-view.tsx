@@ -3,6 +3,7 @@ import { lazyComponent } from "../../../widgets/lazy.tsx"
 import { Canvas } from "../canvas/canvas.tsx"
 import { MessageLayer } from "../packets/message-layer.tsx"
 import { useIsLarge } from "../request.ts"
+import { JourneyLayer } from "../visits/journey-layer.tsx"
 import { clusterSubject } from "./layout.ts"
 import { useClusterFacts } from "./use-facts.ts"
 
@@ -19,5 +20,14 @@ function Cards(): ReactNode {
   const facts = useClusterFacts()
   const subject = useMemo(() => clusterSubject(facts), [facts])
   if (facts.hosts.length === 0) return null
-  return <Canvas subject={subject}>{(geometry) => <MessageLayer geometry={geometry} />}</Canvas>
+  return (
+    <Canvas subject={subject}>
+      {(geometry, layout) => (
+        <>
+          <JourneyLayer layout={layout} />
+          <MessageLayer geometry={geometry} />
+        </>
+      )}
+    </Canvas>
+  )
 }

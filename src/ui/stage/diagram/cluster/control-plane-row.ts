@@ -20,9 +20,8 @@ import { isNamed } from "../named.ts"
 import { agents } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { taintText } from "../taints.ts"
-import { podsOn, type ClusterFacts } from "./facts.ts"
-import { podAreaId } from "./routes.ts"
-import { placeLaptop, showsDocker } from "./laptop.ts"
+import { podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
+import { isLaptopOnTop, placeLaptop, showsDocker } from "./laptop.ts"
 
 /** In a narrower pane, an idle cloud gives way. */
 const widthForCloud = 1150
@@ -43,13 +42,13 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
   let y = area.y
   const advance = (height: number): void => void (y += height > 0 ? height + Math.min(gap, 6) : 0)
 
-  if (showsDocker(sheet, facts)) {
+  if (showsDocker(sheet, facts) && !isLaptopOnTop(sheet, facts)) {
     const width = Math.min(area.width / 2, Math.max(0, ...widths.map((each) => each.width)))
     const laptop = placeLaptop(sheet, facts, { ...area, width: area.width - (width > 0 ? width + gap : 0) })
     advance(Math.max(laptop, column(sheet, externals, { x: area.x + area.width - width, y, width }, cardGap)))
     advance(placeMachines(sheet, facts, planes, { ...area, y }))
   } else if (planes.length === 0 || (area.width < widthForOneRow && planes.length > 1)) {
-    advance(flow(sheet, externals, area, { gap: cardGap }))
+    advance(flow(sheet, externals, area, { gap: cardGap, isCentred: true }))
     advance(placeMachines(sheet, facts, planes, { ...area, y }))
   } else {
     const isInRow =

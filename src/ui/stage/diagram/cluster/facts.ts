@@ -1,7 +1,7 @@
 import type { EtcdView, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
+import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Appearance } from "../cards/appearance.ts"
-import type { Requests } from "../requests.ts"
 
 /** What the Cluster view is laid out from. */
 export interface ClusterFacts {
@@ -11,7 +11,7 @@ export interface ClusterFacts {
   readonly appearances: ReadonlyMap<string, Appearance>
   /** Its revision has as many digits as the real one, which the card draws by itself. */
   readonly etcd: EtcdView | undefined
-  readonly requests: Requests
+  readonly visits: Visits
   /** The keys that a lesson names. Their cards are never dropped for space. */
   readonly named: readonly string[]
   /** Set for a large cluster, whose Pods are squares on a canvas. The graph then has no Pods. */
@@ -29,6 +29,9 @@ export const withRole = ({ appearances }: ClusterFacts, role: Role): readonly Ap
 
 export const podsOn = (facts: ClusterFacts, node: string): readonly Appearance[] =>
   withRole(facts, "pod").filter(({ object }) => object.pod?.node === node)
+
+/** The box around the Pods of a node or an area. */
+export const podAreaId = (owner: string): string => `pods-on:${owner}`
 
 /** The overview draws at most this many workloads, and as many Services. */
 const summarisedMax = 12

@@ -16,6 +16,13 @@ export const showsDocker = (sheet: Sheet, { graph }: ClusterFacts): boolean =>
   sheet.isPicked("docker") ||
   (sheet.shows("docker") && (graph.dockerContainers ?? []).some(({ look }) => look === "ready"))
 
+/** It stands among the control rows, beside the registry, unless it is alone or its containers have visitors. */
+export function isLaptopOnTop(sheet: Sheet, facts: ClusterFacts): boolean {
+  const isVisited = sheet.shows("users") && facts.visits.sources.some(({ way }) => way[0]?.[0]?.startsWith("docker/"))
+  const isAlone = !sheet.shows("external") && !sheet.shows("control-plane")
+  return showsDocker(sheet, facts) && sheet.hold("laptop on top", Number(isVisited || isAlone)) > 0
+}
+
 /** Returns the height. */
 export function placeLaptop(sheet: Sheet, { graph }: ClusterFacts, area: Area): number {
   const { t, density } = sheet

@@ -5,20 +5,26 @@ import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { placeTiles } from "../overview/layout.ts"
 import type { Size } from "../rect.ts"
+import { centresIn, hasAreas, placeAreas, regionsOf } from "./areas.ts"
+import { placeAttachments } from "./attachment-cards.ts"
+import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { withRole, type ClusterFacts } from "./facts.ts"
+import { flowOf, type Flow } from "./flow.ts"
+import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
 import { withTags } from "./membership.ts"
 import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
-import { channelId, clusterWires } from "./routes.ts"
-import { placeServices } from "./service-row.ts"
+import { placeRequestRows } from "./request-rows.ts"
+import { channelId, clusterWires, floorId } from "./wires.ts"
 import { placeWorkloads } from "./workload-row.ts"
 
 const widthMax = 1600
 /** What the nodes may grow by, beyond what they need. */
 const stretchMax = 12
-const extraGapMax = 10
-/** The height of the band between the nodes and the Services, by level of detail. */
-const channels = [36, 28, 24, 18, 16]
+const extraGapMax = 22
+/** The height above the nodes in which wires fan out, and that below them for a workload's arrows, by level of detail. */
+const channels = [40, 34, 26, 20, 18]
+const arrowGaps = [14, 12, 4, 0, 0]
 const callTrackHeight = 10
 /** What a node needs around the name of a Pod. */
 const nodeInset = 108
@@ -43,65 +49,99 @@ function comfortableWidthOf(facts: ClusterFacts, pane: Size): number {
   return count <= 2 ? 3 * (nodeInset + nameWidthRange.min) : nodeWidth * (count === 4 ? 4 : 3)
 }
 
-/** What runs where: the control plane, workloads, nodes with their Pods, and the Services in front of them. */
+/** What runs where. Requests come from the top, control from the bottom, and the nodes with their Pods are between. */
 export function clusterSubject(facts: ClusterFacts): Subject {
-  const { graph, hosts, nodes, overview } = facts
+  const { graph, hosts, nodes, visits, overview } = facts
   const problems = graph.objects.filter(({ problem }) => problem).length
   const taints = [...nodes.values()].reduce((total, node) => total + node.taints.length, 0)
   const unready = graph.objects.filter(({ look }) => look !== "ready").length + graph.unscheduled
+  const cards = graph.objects.length + hosts.length + visits.sources.length + visits.entrances.length
   const tagged = withTags(facts)
   return {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : "cards",
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
     links: (t, rects) => callLinks(t, facts, rects),
-    load:
-      graph.objects.length + 2 * problems + unready + hosts.length + taints + Number(facts.etcd?.state !== "healthy"),
-    draw: (sheet) => drawCluster(sheet, sheet.shows("services") ? tagged : facts),
+    load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
+    draw: (sheet) => drawCluster(sheet, sheet.shows("services") && !hasAreas(sheet, facts) ? tagged : facts),
   }
 }
 
-/** A part of the spare height goes between the rows. */
+/** A part of the spare height goes between the rows, where the wires run. */
 function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
-  const spare = (): number => sheet.pane.height - sheet.measure((scratch) => placeRows(scratch, facts, 0).height)
-  const extraGap = sheet.recall("extra gap") ?? Math.max(0, Math.min(extraGapMax, Math.floor(spare() / 5)))
-  const size = placeRows(sheet, facts, sheet.remember("extra gap", extraGap))
-  return { ...size, wires: clusterWires(facts, sheet) }
+  const workers = workersOf(facts)
+  const hasOneRowOfNodes =
+    sheet.shows("nodes") &&
+    !facts.overview &&
+    workers.length > 0 &&
+    nodeColumns(workers, widthOf(sheet, facts)) === workers.length
+  const flow = flowOf(sheet, facts, { hasOneRowOfNodes, hasAreas: hasAreas(sheet, facts) })
+  const heightWith = (extraGap: number): number =>
+    sheet.measure((scratch) => placeRows(scratch, facts, flow, extraGap).height)
+  const before = sheet.recall("extra gap")
+  const isKept = before !== undefined && heightWith(before) <= sheet.pane.height
+  const extraGap = isKept
+    ? before
+    : Math.max(0, Math.min(extraGapMax, Math.floor((sheet.pane.height - heightWith(0)) / 8)))
+  const size = placeRows(sheet, facts, flow, sheet.remember("extra gap", extraGap))
+  return { ...size, wires: clusterWires(sheet, facts, flow) }
 }
 
-function placeRows(sheet: Sheet, facts: ClusterFacts, extraGap: number): Size {
+const widthOf = ({ pane }: Sheet, { overview }: ClusterFacts): number =>
+  overview ? pane.width : Math.min(pane.width, widthMax)
+
+function placeRows(sheet: Sheet, facts: ClusterFacts, flow: Flow, extraGap: number): Size {
   const { pane, density } = sheet
   const { margin, gap } = density
-  const width = facts.overview ? pane.width : Math.min(pane.width, widthMax)
+  const width = widthOf(sheet, facts)
   const area = { x: margin, width: width - 2 * margin }
-  const after = (top: number, height: number): number => (height > 0 ? top + height + gap + extraGap : top)
-  // Without workers the Pods run on the control plane, which then stands between their workloads and their Services.
-  const isSingleNode = sheet.shows("nodes") && !facts.overview && workersOf(facts).length === 0
-  let y = isSingleNode ? margin : after(margin, placeControlPlane(sheet, facts, { ...area, y: margin }))
-  // The workloads and the tray stand beside a first row that has only a few external machines.
-  const left = Math.max(margin, ...sheet.boxes.map(({ rect }) => rect.x + rect.width + gap))
-  const second = left < width / 3 ? { x: left, y: margin, width: width - margin - left } : { ...area, y }
-  y = Math.max(y, after(second.y, placeWorkloads(sheet, facts, second)))
-  // The place that is kept free for the tray has a counterweight below, so that the cards look centred.
-  const counterweight = sheet.hold("counterweight", sheet.boxes.length === 0 ? y - margin : 0)
-  const servicesHeight = sheet.measure((scratch) => placeServices(scratch, facts, { ...area, y: 0 }))
+  const regions = hasAreas(sheet, facts) ? regionsOf(sheet, facts, flow, area) : undefined
+  const above = placeRequestRows(
+    sheet,
+    facts,
+    flow,
+    { ...area, y: margin },
+    { extraGap, below: centresIn(regions ?? []) },
+  )
   const hasCalls = (facts.graph.calls?.length ?? 0) > 0 && density.level < level.packed
   const callTrack = sheet.hold("call track", hasCalls ? callTrackHeight : 0)
-  const channel = servicesHeight > 0 && sheet.shows("nodes") ? (channels[density.level] ?? 0) + extraGap + callTrack : 0
-  const below = channel + servicesHeight + margin
+  const channel = above > 0 ? (channels[density.level] ?? 0) + 2 * extraGap + callTrack : flow.band ? gap : 0
+  sheet.rects.set(channelId, { ...area, y: margin + above, height: channel })
+  let y = margin + above + channel
+  if (isLaptopOnTop(sheet, facts)) y += placeLaptop(sheet, facts, { ...area, y }) + (sheet.shows("nodes") ? gap : 0)
 
-  // The Services stay at the bottom, and the nodes take up what the rows above and below them gain or lose.
-  if (sheet.shows("nodes")) {
-    const place = isSingleNode ? placeControlPlane : facts.overview ? placeTiles : placeNodes
-    const needed = y + sheet.measure((scratch) => place(scratch, facts, { ...area, y, height: 0 })) + below
+  // Without workers the Pods run on the control plane, which then takes the place of the nodes.
+  const isSingleNode = sheet.shows("nodes") && !facts.overview && workersOf(facts).length === 0
+  const placeControl = (target: Sheet, top: number): number => {
+    const arrows = sheet.shows("workloads") && sheet.shows("nodes") ? (arrowGaps[density.level] ?? 0) + extraGap : 0
+    const lead = top > margin ? gap + arrows : 0
+    const workloads = (regions ? placeAttachments : placeWorkloads)(target, facts, { ...area, y: top + lead })
+    const next = workloads > 0 ? lead + workloads + gap : Math.min(lead, gap)
+    const planes = isSingleNode ? 0 : placeControlPlane(target, facts, { ...area, y: top + next })
+    return planes > 0 ? next + planes : workloads > 0 ? lead + workloads : 0
+  }
+  const below =
+    sheet.measure((scratch) => placeControl(scratch, y + Number(sheet.shows("nodes") || regions !== undefined))) +
+    margin
+
+  // The control rows stay at the bottom, and the nodes take up what the rows above and below them gain or lose.
+  if (regions) y += placeAreas(sheet, facts, regions, y)
+  else if (sheet.shows("nodes")) {
+    const headroom = bandHeight(sheet, facts, flow, area.width)
+    const place = (target: Sheet, height: number): number => {
+      const rect = { ...area, y, height }
+      if (isSingleNode) return placeControlPlane(target, facts, rect)
+      return facts.overview ? placeTiles(target, facts, rect) : placeNodes(target, facts, rect, headroom)
+    }
+    const needed = y + sheet.measure((scratch) => place(scratch, 0)) + below
     const preferred = facts.overview ? pane.height : needed + stretchMax
     const name = facts.overview ? `height in ${pane.height}` : "height"
     const before = sheet.recall(name) ?? preferred
     const height = sheet.remember(name, Math.min(pane.height, before >= needed ? before : needed + stretchMax))
-    y += place(sheet, facts, { ...area, y, height: height - y - below })
+    const nodesHeight = place(sheet, height - y - below)
+    placeBand(sheet, facts, flow, { ...area, y })
+    y += nodesHeight
   }
-  sheet.rects.set(channelId, { ...area, y, height: channel })
-  placeServices(sheet, facts, { ...area, y: y + channel })
-  const bottom = y + below
-  return { width, height: Math.max(bottom, Math.min(pane.height, bottom + counterweight)) }
+  sheet.rects.set(floorId, { ...area, y, height: 0 })
+  return { width, height: y + placeControl(sheet, y) + margin }
 }

@@ -9,13 +9,12 @@ import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import type { Rect } from "../rect.ts"
 import { isNamed } from "../named.ts"
-import { podsOn, type ClusterFacts } from "./facts.ts"
-import { hasTags, podServices } from "./membership.ts"
+import { podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
+import { podServices } from "./membership.ts"
 import { meterCard, metersOf, type Meter } from "./meters.ts"
-import { podAreaId } from "./routes.ts"
 
-/** Three nodes still stand in a row beside a lesson's editor. More than three wrap sooner. Each includes a gap. */
-const widthsMin = { ofFew: 136, ofMany: 186 }
+/** Three nodes still stand in a row on a phone. More than three wrap sooner. Each includes a gap. */
+const widthsMin = { ofFew: 126, ofMany: 186 }
 const fewMax = 3
 /** By level of detail. */
 const paddings = [12, 10, 8, 7, 6]
@@ -55,10 +54,11 @@ export function workersOf(facts: ClusterFacts): readonly Worker[] {
   return workers
 }
 
-/** The space to the left of a node's Pods, in which the wires from Services climb. */
-function gutterOf(sheet: Sheet, facts: ClusterFacts): number {
-  if (!sheet.shows("services")) return paddings[sheet.density.level] ?? 0
-  return hasTags(facts) ? 14 : podServices(facts).length > 1 ? 28 : 22
+/** The space to the left of a node's Pods, in which wires descend. */
+function gutterOf(sheet: Sheet, facts: ClusterFacts, nodeWidth: number): number {
+  if (!sheet.shows("services") && !sheet.shows("users")) return paddings[sheet.density.level] ?? 0
+  if (nodeWidth < widthsMin.ofMany - 40) return 10
+  return sheet.shows("services") && podServices(facts).length > 1 ? 20 : 14
 }
 
 /** How many nodes stand in a row. Neither the pane's height nor the level of detail changes it. */
@@ -74,6 +74,8 @@ export function nodeColumns(workers: readonly Worker[], paneWidth: number): numb
 /** What all nodes have in common, so that they and their Pods look alike. */
 interface NodeStyle {
   readonly gutter: number
+  /** The height above the Pods that a band across the nodes takes. */
+  readonly headroom: number
   readonly meters: readonly Meter[]
   readonly podColumns: number
 }
@@ -99,16 +101,16 @@ function podColumnsOf(sheet: Sheet, facts: ClusterFacts, nodes: readonly string[
 }
 
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
-export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect): number {
+export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headroom: number): number {
   const { gap } = sheet.density
   const workers = workersOf(facts)
-  const gutter = gutterOf(sheet, facts)
   const columns = nodeColumns(workers, area.width + 2 * sheet.density.margin)
   const rowCount = Math.ceil(workers.length / columns)
   const width = Math.floor((area.width + gap) / columns - gap)
+  const gutter = gutterOf(sheet, facts, width)
   const names = workers.map(({ host }) => host.name)
   const podColumns = podColumnsOf(sheet, facts, names, width - gutter - (paddings[sheet.density.level] ?? 0))
-  const style = { gutter, podColumns, meters: metersOf(sheet, facts, names) }
+  const style = { gutter, headroom, podColumns, meters: metersOf(sheet, facts, names) }
   const rows = Array.from({ length: rowCount }, (_, i) => workers.slice(i * columns, (i + 1) * columns))
   const needs = rows.map((cells) =>
     Math.max(
@@ -141,25 +143,30 @@ function rowHeights(sheet: Sheet, needs: readonly number[], available: number): 
   return heights
 }
 
-/** Places one node in `rect`. Returns the height that it needs. */
+/** Places one node in `rect`: its Pods at the top, where requests arrive, and its name at the bottom. Returns the height that it needs. */
 function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect, style: NodeStyle): number {
-  const { gutter, podColumns } = style
+  const { gutter, headroom, podColumns } = style
   const { t, density } = sheet
   const { host, node } = worker
   const [padding = 0, gap = 0] = [paddings[density.level], sectionGaps[density.level]]
   const inner = { x: rect.x + gutter, width: rect.width - gutter - padding }
-  // A narrow node lets its heading start above the wires.
-  const head = inner.width < 170 ? { x: rect.x + padding, width: rect.width - padding - 2 } : inner
-  let y = rect.y + padding
-  y += sheet.place(nodeHeading(sheet, worker, head.width), { ...head, y }, host.name).height + gap
-  const meters = meterCard(sheet, facts, host.name, style.meters, inner.width)
-  if (meters) y += sheet.place(meters, { ...inner, y }, host.name).height + gap
+  const y = rect.y + padding + headroom
   const pods = placePods(sheet, facts, worker, { ...inner, y }, podColumns)
-  const footer = nodeFooter(sheet, worker, staleNote(sheet, facts, host.name))
-  const footerHeight = sheet.heightOf(footer, inner.width)
-  const below = padding + (footerHeight > 0 ? footerHeight + gap : 0)
+  // A narrow node lets its heading start below the wires.
+  const head = inner.width < 170 ? { x: rect.x + padding, width: rect.width - padding - 2 } : inner
+  const sections = [
+    { card: nodeHeading(sheet, worker, head.width), area: head },
+    { card: meterCard(sheet, facts, host.name, style.meters, inner.width), area: inner },
+    { card: nodeFooter(sheet, worker, staleNote(sheet, facts, host.name)), area: inner },
+  ]
   const bottom = rect.y + rect.height
-  if (footerHeight > 0) sheet.place(footer, { ...inner, y: bottom - padding - footerHeight }, host.name)
+  let below = padding
+  for (const { card, area } of sections) {
+    const height = card ? sheet.heightOf(card, area.width) : 0
+    if (!card || height === 0) continue
+    sheet.place(card, { ...area, y: bottom - below - height }, host.name)
+    below += height + gap
+  }
   const isUnlisted = host.unobserved && (!node || node.seen)
   const rows = [
     row(phrase(text(t(isUnlisted ? "views>cluster>listPods" : "views>cluster>noPods"), "muted", density.small))),

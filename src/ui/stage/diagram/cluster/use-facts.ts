@@ -2,8 +2,7 @@ import { useMemo } from "react"
 import { useShallow } from "zustand/react/shallow"
 import { useAppearances } from "../cards/appearance.ts"
 import { useNamedKeys } from "../named.ts"
-import { useRequests } from "../requests.ts"
-import { useGraph, useScene } from "../scene.ts"
+import { useGraph, useScene, useVisits } from "../scene.ts"
 import type { ClusterFacts } from "./facts.ts"
 
 /** The widest number with as many digits. */
@@ -19,7 +18,7 @@ export function useClusterFacts(): ClusterFacts {
     useShallow(({ diagram }) => diagram.etcd && { ...diagram.etcd, revision: widestLike(diagram.etcd.revision) }),
   )
   const appearances = useAppearances(graph)
-  const requests = useRequests(graph)
+  const visits = useVisits()
   const named = useNamedKeys()
   const nodeStates = useMemo(
     () =>
@@ -37,8 +36,8 @@ export function useClusterFacts(): ClusterFacts {
     [nodes],
   )
   return useMemo(
-    () => ({ hosts: [...hosts.values()], nodes, graph, appearances, etcd, requests, named }),
+    () => ({ hosts: [...hosts.values()], nodes, graph, appearances, etcd, visits, named }),
     // oxlint-disable-next-line react/exhaustive-deps -- nodeStates stands for what the layout reads of the nodes.
-    [hosts, nodeStates, graph, appearances, etcd, requests, named],
+    [hosts, nodeStates, graph, appearances, etcd, visits, named],
   )
 }

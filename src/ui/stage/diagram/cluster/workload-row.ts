@@ -1,5 +1,14 @@
 import type { Appearance } from "../cards/appearance.ts"
-import { factRow, objectCard, objectFrame, problemRow, revisionBadge, statusOf, titleOf } from "../cards/object-card.ts"
+import {
+  factRow,
+  objectCard,
+  objectFrame,
+  problemRow,
+  revisionBadge,
+  stateOf,
+  titleOf,
+  versionBadge,
+} from "../cards/object-card.ts"
 import { podCard, podHeight } from "../cards/pod-card.ts"
 import { flow, lineWidth, slots, wrap, type Area } from "../layout/arrange.ts"
 import { icon, phrase, present, row, text, type Card } from "../layout/content.ts"
@@ -8,6 +17,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
 import { placeOverviewTray } from "../overview/layout.ts"
 import { factText } from "../scene.ts"
+import { attachmentCards } from "./attachment-cards.ts"
 import { isUnobserved, summarise, withRole, type ClusterFacts } from "./facts.ts"
 import { workersOf } from "./node-grid.ts"
 import { label } from "./row-label.ts"
@@ -18,8 +28,6 @@ const unscheduledMax = 4
 const unplacedMax = 24
 const revisionsMax = 3
 const trayWidthMin = 240
-/** A narrower view is higher, and gives up a free row for the tray sooner. */
-const ownRowWidthMin = 700
 const trayLabelWidth = 68
 const trayId = "tray"
 
@@ -29,50 +37,50 @@ interface Item {
   readonly place: (area: Area) => number
 }
 
-/** Workloads with the ReplicaSets or Jobs that they own, and the Pods that have no node. Returns the height. */
+/** The Pods that have no node, and workloads with the ReplicaSets or Jobs that they own. Returns the height. */
 export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const gap = Math.min(10, sheet.density.cardGap + 2)
-  const lines = wrap(sheet.shows("workloads") ? workloadItems(sheet, facts, area.width) : [], area.width, gap)
-  let [y, lastY] = [area.y, area.y]
+  const lines = wrap(workloadItems(sheet, facts, area.width), area.width, gap)
+  const leftOf = (line: readonly Item[]): number => {
+    const free = area.width - lineWidth(line, gap)
+    // Where the whole cluster is drawn, every new Pod is seen to pass through the tray, so its place is kept free.
+    const isKeptFree = line === lines[0] && !sheet.isPicked("nodes") && free >= trayWidthMin + gap
+    return area.x + Math.max(Math.floor(free / 2), isKeptFree ? trayWidthMin + gap : 0)
+  }
+  // The tray stands beside the first workloads if there is room, and else between them and the nodes.
+  const spare = lines[0] ? leftOf(lines[0]) - area.x - gap : 0
+  const isBeside = spare >= trayWidthMin
+  const trayHeightMin = sheet.isPicked("nodes") ? 0 : podHeight(sheet) + 6
+  const trayArea = isBeside ? { ...area, width: spare } : area
+  const trayHeight = sheet.shows("nodes") ? placeTray(sheet, facts, trayArea) : 0
+  let y = area.y + (isBeside || trayHeight === 0 ? 0 : trayHeight + gap)
   for (const [index, line] of lines.entries()) {
-    let [x, height] = [area.x, 0]
+    let [x, height] = [leftOf(line), isBeside && index === 0 ? trayHeight : 0]
     for (const { width, place } of line) {
       height = Math.max(height, place({ x, y, width }))
       x += width + gap
     }
-    lastY = y
-    y += sheet.holdLoosely(`workloads ${index}`, height) + gap
+    y += sheet.holdLoosely(`workloads ${index}`, Math.max(height, isBeside && index === 0 ? trayHeightMin : 0)) + gap
   }
-  const bottom = Math.max(area.y, y - gap)
-  if (!sheet.shows("nodes")) return bottom - area.y
-
-  // Every new Pod passes through the tray, so its place is kept free where there is room for it.
-  const used = lineWidth(lines.at(-1) ?? [], gap) + (lines.length > 0 ? gap : 0)
-  const isBeside = area.width - used >= trayWidthMin
-  const tray = isBeside ? { x: area.x + used, y: lastY, width: area.width - used } : { ...area, y }
-  const isReserved = sheet.hold("tray reserved", Math.min(1, sheet.reserve)) > 0 && !facts.overview
-  const emptyHeight =
-    isReserved && (isBeside || sheet.density.level < (area.width < ownRowWidthMin ? level.tight : level.dense))
-      ? podHeight(sheet) + 6
-      : 0
-  const name = `tray height ${isBeside}`
-  const trayHeight = sheet.holdLoosely(name, Math.max(emptyHeight, placeTray(sheet, facts, tray)))
-  return Math.max(bottom, trayHeight > 0 ? tray.y + trayHeight : 0) - area.y
+  return Math.max(0, y - gap - area.y)
 }
 
 function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): readonly Item[] {
   const { t, density } = sheet
-  const { shown, omitted } = summarise(facts, withRole(facts, "workload"))
+  const { shown, omitted } = summarise(facts, sheet.shows("workloads") ? withRole(facts, "workload") : [])
   const revisions = sheet.shows("replicasets") ? withRole(facts, "revision") : []
   const isBrief = shown.length > detailedMax
   const hasHeading = density.level >= level.snug && isBrief && shown.every(({ object }) => object.kind === "Deployment")
   const itemOf = (card: Card, slack = 0): Item => ({
-    width: Math.min(widthMax, 420, sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), slack)),
+    width: Math.min(widthMax, 420, sheet.hold(`${card.id} width`, sheet.naturalWidth(card), slack)),
     place: (area) => sheet.place(card, { ...area, height: sheet.oneLineHeight }).height,
   })
-  if (shown.length === 0) {
+  const attachments = attachmentCards(sheet, facts).map((card) => itemOf(card, 8))
+  if (shown.length === 0 && attachments.length === 0) {
     const empty = label(sheet, "no-workloads", t("views>cluster>noWorkloads"))
-    return withRole(facts, "pod").length > 0 || isUnobserved(facts) ? [] : [itemOf({ ...empty, frame: "tray" })]
+    return !sheet.shows("workloads") || withRole(facts, "pod").length > 0 || isUnobserved(facts)
+      ? []
+      : [itemOf({ ...empty, frame: "tray" })]
   }
   const items = shown.map((workload) => {
     const { key } = workload.object
@@ -80,11 +88,15 @@ function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): rea
     const isSpare = isBrief || (density.level >= level.dense && shown.length > 1)
     const hidesSingle = isSpare && !owned.some(({ object }) => isNamed(facts.named, object.key))
     if (owned.length > (hidesSingle ? 1 : 0)) return ownerItem(sheet, workload, owned.slice(-revisionsMax), widthMax)
-    return itemOf(objectCard(sheet, workload, { isBrief, showsKind: !hasHeading }), density.level < level.dense ? 8 : 3)
+    return itemOf(
+      objectCard(sheet, workload, { isBrief, showsKind: !hasHeading }),
+      isBrief ? 8 : density.level < level.tight ? 60 : 20,
+    )
   })
   return present(
     hasHeading && itemOf(label(sheet, "deployments", t("views>cluster>deployments"))),
     ...items,
+    ...attachments,
     omitted > 0 && itemOf(label(sheet, "more-workloads", t("views>more", { count: omitted }))),
   )
 }
@@ -103,7 +115,7 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
     rows: [
       row(
         titleOf(sheet, object),
-        statusOf(sheet, object.look, factText(t, object.status)),
+        stateOf(sheet, workload, factText(t, object.status)),
         detail,
         ...factRow(sheet, object),
       ),
@@ -146,7 +158,7 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
 
 function ownedCard(sheet: Sheet, appearance: Appearance): Card {
   const { t, density } = sheet
-  const { kind, name, revision, detail, count, look, problem } = appearance.object
+  const { kind, name, revision, detail, count, problem } = appearance.object
   const trend = revision?.stage === "new" ? "up" : revision?.stage === "old" ? "down" : undefined
   const showsName = !trend || density.level < level.tight
   const frame = objectFrame(appearance)
@@ -158,8 +170,8 @@ function ownedCard(sheet: Sheet, appearance: Appearance): Card {
       row(
         phrase(text(kind, "muted", density.small), showsName && text(name, "label", density.small)),
         phrase(revisionBadge(sheet, revision)),
-        trend && phrase(text(factText(t, detail), "plain", density.small)),
-        phrase(...statusOf(sheet, look, count ?? "").spans, trend && icon(trend, 13, "identity")),
+        trend && phrase(versionBadge(appearance) ?? text(factText(t, detail), "plain", density.small)),
+        phrase(...stateOf(sheet, appearance, count ?? "").spans, trend && icon(trend, 13, "identity")),
       ),
       factRow(sheet, appearance.object),
       // A Deployment already shows the problem of its ReplicaSet.

@@ -5,6 +5,7 @@ import { describe, expect, test } from "vitest"
 import { viewHosts } from "../../../../worker/observers/host-view.ts"
 import { viewControlPlane, viewEtcd } from "../../../../worker/views/control-plane-view.ts"
 import { viewGraph } from "../../../../worker/views/graph/graph.ts"
+import { VisitFeed } from "../../../../worker/views/visits/visit-feed.ts"
 import { viewNetwork } from "../../../../worker/views/network-view.ts"
 import { ObjectTracker } from "../../../../worker/views/object-changes.ts"
 import { viewPodDetail } from "../../../../worker/views/pod-detail.ts"
@@ -33,7 +34,7 @@ import { capacityOf } from "../overview/grid.ts"
 import { gridOf } from "../overview/layout.ts"
 import { podSubject } from "../pod/layout.ts"
 import { overlaps, segmentsOf, type Rect, type Size } from "../rect.ts"
-import type { Requests } from "../requests.ts"
+import { noVisits } from "../visits/flow-links.ts"
 import type { Span } from "./content.ts"
 import { level } from "./density.ts"
 import { layOut, type Layout, type Subject } from "./layout.ts"
@@ -59,7 +60,6 @@ const panes: Readonly<Record<string, Size>> = {
   "a small embed": { width: 700, height: 190 },
   phone: { width: 390, height: 330 },
 }
-const noRequests: Requests = { total: undefined, hasFailedLookups: false, byService: new Map(), along: () => undefined }
 
 const contains = (outer: Rect, inner: Rect): boolean =>
   inner.x >= outer.x &&
@@ -83,7 +83,8 @@ function faultsOf({ boxes, width, height, level: detail }: Layout): readonly str
   for (const [index, box] of boxes.entries()) {
     const { id, rect, lines, padding, lead, object, parent } = box
     for (const other of boxes.slice(0, index))
-      if (other.id !== parent && overlaps(rect, other.rect)) faults.push(`${id} overlaps ${other.id}`)
+      if (other.id !== parent && !(box.isOverlay && other.subject) && overlaps(rect, other.rect))
+        faults.push(`${id} overlaps ${other.id}`)
     const frame = parent === undefined ? { x: 0, y: 0, width, height } : byId.get(parent)?.rect
     if (!frame || !contains(frame, rect)) faults.push(`${id} is outside ${parent ?? "the view"}`)
     const room = rect.width - padding.left - padding.right - (lead ? spanWidth(lead) + phraseGap : 0)
@@ -112,7 +113,8 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const nodes = new Map(objects.nodeViews().map((node) => [node.name, node]))
   const appearances = appearancesOf(t, graph)
   const detail = viewPodDetail(objects, undefined, hidden, {})
-  const common = { appearances, requests: noRequests, named: [] }
+  const { visits } = new VisitFeed().take(kernel, objects, { shows: "ways", withCalls: false, speed: 0 })
+  const common = { appearances, visits, named: [] }
   return {
     cluster: clusterSubject({ ...common, hosts, nodes, graph, etcd }),
     application: applicationSubject({ ...common, graph: shownGraph(graph, display), isSampled: false }),
@@ -241,7 +243,7 @@ function factsOf(nodeCount: number, workloads: readonly Workload[]): ClusterFact
   }
   const node = (name: string) => ({ name, host: name, status: "ready", taints: [] }) as unknown as NodeView
   const nodes = new Map(names.map((name) => [name, node(name)]))
-  return { hosts, nodes, graph, appearances: appearancesOf(t, graph), etcd: undefined, requests: noRequests, named: [] }
+  return { hosts, nodes, graph, appearances: appearancesOf(t, graph), etcd: undefined, visits: noVisits, named: [] }
 }
 
 const anyWorkloads = fc.uniqueArray(
@@ -313,8 +315,7 @@ describe("a random cluster", () => {
         const inNode = before.boxes.filter(({ parent }) => parent === "group:node-1")
         const pods = inNode.filter(({ id }) => id.startsWith("pods/"))
         const sibling = pods.find(({ object }) => object?.workload.endsWith(`/${workloads[0]?.name}`))
-        const { y = 0, height = 0 } = before.rects.get("node-1") ?? {}
-        const floor = inNode.find(({ id }) => id.startsWith("footer:"))?.rect.y ?? y + height
+        const floor = Math.min(...inNode.filter((box) => !pods.includes(box)).map(({ rect }) => rect.y))
         const room = floor - Math.max(...pods.map(({ rect }) => rect.y + rect.height))
         if (room < (sibling?.rect.height ?? Infinity) + 18) return
         withRoom++
@@ -391,7 +392,7 @@ test.each(Object.entries(panes))("a workload's calls are one line that crosses n
   const facts = { ...plain, graph: { ...plain.graph, calls }, isSampled: false }
   for (const subject of [clusterSubject(facts), applicationSubject(facts)]) {
     const { wires, boxes, width } = layOut(subject, undefined, { t, display: displayOf(), pane })
-    const lines = wires.filter(({ isCall }) => isCall)
+    const lines = wires.filter(({ purpose }) => purpose === "call")
     const segments = lines.flatMap(({ points }) => segmentsOf(points))
     expect(lines).toMatchObject([{ state: "broken" }])
     expect(boxes.filter(({ object, rect }) => object && segments.some((each) => overlaps(each, rect)))).toEqual([])

@@ -39,13 +39,14 @@ interface FlowOptions {
   readonly parent?: string | undefined
   /** Whether the cards of a line share its spare width. */
   readonly fills?: boolean
+  readonly isCentred?: boolean
   /** Spare width for each card, so that a longer status does not move its neighbours. */
   readonly slack?: number
 }
 
 /** Places cards from left to right, in as many lines as they need. Returns the height. */
 export function flow(sheet: Sheet, cards: readonly Card[], area: Area, options: FlowOptions): number {
-  const { gap, parent, fills = false, slack = 0 } = options
+  const { gap, parent, fills = false, isCentred = false, slack = 0 } = options
   const items = cards.map((card) => ({
     card,
     width: Math.min(area.width, sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), slack)),
@@ -54,7 +55,7 @@ export function flow(sheet: Sheet, cards: readonly Card[], area: Area, options: 
   for (const line of wrap(items, area.width, gap)) {
     const extra = fills ? Math.floor((area.width - lineWidth(line, gap)) / line.length) : 0
     const height = Math.max(...line.map(({ card, width }) => sheet.heightOf(card, width + extra)))
-    let x = area.x
+    let x = area.x + (isCentred ? Math.floor((area.width - lineWidth(line, gap)) / 2) : 0)
     for (const { card, width } of line)
       x += sheet.place(card, { x, y, width: width + extra, height }, parent).width + gap
     y += height + gap

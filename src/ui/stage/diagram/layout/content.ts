@@ -25,6 +25,8 @@ export type IconName =
   | "scheduler"
   | "process"
   | "laptop"
+  | "terminal"
+  | "tunnel"
   | "registry"
   | "load-balancer"
   | "users"
@@ -84,7 +86,31 @@ export interface BarSpan {
   readonly hint: string
 }
 
+/** The Pods of a controller, and the places that it still has to fill. */
+export interface SlotsSpan {
+  readonly type: "slots"
+  readonly slots: readonly {
+    readonly state: "ready" | "starting" | "failed" | "empty"
+    readonly colour?: string | undefined
+  }[]
+  readonly wanted: number
+  /** From the left edge of one slot to that of the next. */
+  readonly pitch: number
+  readonly height: number
+}
+
+/** A count of a source's requests. It follows them by itself, so that they need no new layout. */
+export interface TallySpan {
+  readonly type: "tally"
+  readonly source: string
+  readonly outcome: "served" | "lost"
+  readonly width: number
+  readonly size: number
+}
+
 export type Span =
+  | SlotsSpan
+  | TallySpan
   | TagSpan
   | TextSpan
   | BadgeSpan
@@ -132,7 +158,7 @@ export interface Phrase {
 /** Phrases that wrap like words. Each row starts a new line. */
 export type Row = readonly Phrase[]
 
-export type Frame = "none" | "card" | "quiet" | "group" | "tray" | "pod"
+export type Frame = "none" | "card" | "quiet" | "group" | "tray" | "pod" | "pill" | "port"
 export type Mark = "identity" | "tint" | "problem" | "alert" | "dashed" | "strong" | "leader" | "stale"
 
 /** A card before it has a size and a place. */
@@ -143,11 +169,13 @@ export interface Card {
   readonly lead?: Span | undefined
   readonly frame: Frame
   readonly marks?: readonly Mark[] | undefined
-  /** The identity colour of its workload. */
+  /** The colour of its release. */
   readonly colour?: string | undefined
   /** Has almost no padding above and below. */
   readonly isFlat?: boolean | undefined
   readonly isCentred?: boolean | undefined
+  /** It lies across the frames of groups. */
+  readonly isOverlay?: boolean | undefined
   /** The accessible name. A card without one is a label, which takes no focus or clicks. */
   readonly description?: string | undefined
   /** What a click selects, if not `id`. Such a card has no menu. */

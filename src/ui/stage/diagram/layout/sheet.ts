@@ -33,7 +33,7 @@ export interface SheetOptions {
   readonly display: Display
   readonly density: Density
   readonly previous: Memory
-  /** How many more Pods should fit into each node, and into the tray, without moving anything. */
+  /** How many more Pods should fit into each node without moving anything. */
   readonly reserve: number
 }
 
@@ -104,6 +104,7 @@ export class Sheet {
   paddingOf({ frame, marks, description, isFlat }: Card): Padding {
     if (frame === "none") return { left: 0, right: description === undefined ? 0 : menuWidth, y: 0 }
     const { padX, padY } = this.density
+    if (frame === "pill") return { left: padX + 4, right: padX + 4, y: padY + 1 }
     return { left: padX + (marks?.includes("identity") ? stripeWidth : 0), right: padX, y: isFlat ? 2 : padY }
   }
 

@@ -17,6 +17,8 @@ export const spanGap = 4
 export const phraseGap = 6
 export const statusSize = 12
 export const probePitch = 10
+/** Between the wanted slots and any others. */
+export const surplusGap = 6
 /** A longer text, such as a runtime's error, ends in an ellipsis. A name may take more lines. */
 const linesMaxOf = (spans: readonly Span[]): number =>
   spans.some((span) => span.type === "text" && span.tone === "name") ? 10 : 4
@@ -49,12 +51,15 @@ export function spanWidth(span: Span): number {
       return -spanGap
     case "log-entry":
       return 8
+    case "slots":
+      return span.slots.length * span.pitch - 2 + (span.slots.length > span.wanted ? surplusGap : 0)
     case "steps":
       return 11 * span.steps - 1
     case "probe":
       return probePitch * span.results.length
     case "countdown":
     case "silence":
+    case "tally":
     case "heartbeat":
     case "seen":
       return span.width
@@ -66,7 +71,8 @@ export function spanWidth(span: Span): number {
 export const lineHeightOf = (size: number): number => 2 * Math.round(size * 0.7)
 
 function spanHeight(span: Span): number {
-  if (span.type === "text" || span.type === "heartbeat") return lineHeightOf(span.size)
+  if (span.type === "text" || span.type === "heartbeat" || span.type === "tally") return lineHeightOf(span.size)
+  if (span.type === "slots") return Math.max(span.height + 4, lineHeightOf(textSizeMin))
   if (span.type === "icon" || span.type === "ring") return span.size
   if (span.type === "log-entry") return 24
   return span.type === "badge" && (span.tone === "flag" || span.tone === "fault") ? 22 : lineHeightOf(textSizeMin)

@@ -7,19 +7,20 @@ export interface Wire {
   readonly to: string
   /** The phrase of the first card at which it starts. */
   readonly anchor?: string
-  /** The corners of a right-angled route, or the two ends of a curve. */
+  /** Requests take a "flow" or a "call", and a workload starts Pods by "control". Any other wire is a reference. */
+  readonly purpose?: "flow" | "call" | "control" | undefined
+  /** The corners of a right-angled route. Two points that are not in line are joined by a curve. */
   readonly points: readonly Point[]
+  /** Whether its curves leave and arrive vertically. */
+  readonly isVertical?: boolean
+  readonly isTunnel?: boolean
   readonly state: GraphEdge["state"]
   readonly colour?: string | undefined
   readonly label?: string | undefined
   /** The centre of the label, if not above the first segment. */
   readonly labelAt?: Point | undefined
-  /** A call starts at a ring, which sets it apart from the references between objects. */
-  readonly isCall?: boolean
   /** One of too many to follow by eye. It is drawn only while one of its ends is in focus. */
   readonly isOnDemand?: boolean
-  /** Whether requests went this way in the last seconds. */
-  readonly requests?: "succeeding" | "failing" | undefined
 }
 
 export const labelSize = 12
@@ -50,32 +51,68 @@ export function alongLeft(from: Rect, to: Rect): readonly Point[] {
   ]
 }
 
-/** The SVG path through a wire's points. */
-export function pathOf(points: readonly Point[]): string {
-  const [start, end] = points
-  if (points.length === 2 && start && end) {
-    const middle = (start.x + end.x) / 2
-    return `M${start.x} ${start.y}C${middle} ${start.y} ${middle} ${end.y} ${end.x} ${end.y}`
-  }
-  return points
-    .map((point, i) => {
-      const [before, after] = [points[i - 1], points[i + 1]]
-      if (!before || !after) return `${before ? "L" : "M"}${point.x} ${point.y}`
-      return `L${towards(point, before)}Q${point.x} ${point.y} ${towards(point, after)}`
-    })
-    .join("")
+type Shape = Pick<Wire, "points" | "isVertical">
+/** A cubic curve. A straight line has its ends as its control points. */
+type Piece = readonly [start: Point, startControl: Point, endControl: Point, end: Point]
+
+const isStraight = (a: Point, b: Point): boolean => a.x === b.x || a.y === b.y
+
+function piecesOf({ points: all, isVertical }: Shape): readonly Piece[] {
+  const points = all.filter(({ x, y }, i) => x !== all[i - 1]?.x || y !== all[i - 1]?.y)
+  return points.slice(1).flatMap((end, i): readonly Piece[] => {
+    const [before, start = end, after] = [points[i - 1], points[i], points[i + 2]]
+    if (!isStraight(start, end)) {
+      const middle = isVertical ? { y: (start.y + end.y) / 2 } : { x: (start.x + end.x) / 2 }
+      return [[start, { ...start, ...middle }, { ...end, ...middle }, end]]
+    }
+    // A corner between two straight lines is rounded.
+    const from = before && isStraight(before, start) ? towards(start, end) : start
+    if (!after || !isStraight(end, after)) return [[from, from, end, end]]
+    const to = towards(end, start)
+    return [
+      [from, from, to, to],
+      [to, end, end, towards(end, after)],
+    ]
+  })
 }
 
-function towards(corner: Point, { x, y }: Point): string {
+function towards(corner: Point, { x, y }: Point): Point {
   const share = Math.min(0.5, cornerRadius / Math.hypot(x - corner.x, y - corner.y))
-  return `${corner.x + (x - corner.x) * share} ${corner.y + (y - corner.y) * share}`
+  return { x: corner.x + (x - corner.x) * share, y: corner.y + (y - corner.y) * share }
 }
+
+/** The SVG path of a wire. */
+export const pathOf = (shape: Shape): string =>
+  piecesOf(shape)
+    .map(
+      ([start, ...rest], i) =>
+        `${i === 0 ? `M${start.x} ${start.y}` : ""}C${rest.map(({ x, y }) => `${x} ${y}`).join(" ")}`,
+    )
+    .join("")
+
+/** The point at `progress` (0 to 1) along a cubic curve. */
+export function pointOnCurve([start, startControl, endControl, end]: Piece, progress: number): Point {
+  const rest = 1 - progress
+  const [a, b, c, d] = [rest ** 3, 3 * rest ** 2 * progress, 3 * rest * progress ** 2, progress ** 3]
+  return {
+    x: a * start.x + b * startControl.x + c * endControl.x + d * end.x,
+    y: a * start.y + b * startControl.y + c * endControl.y + d * end.y,
+  }
+}
+
+/** Enough points on a wire that straight lines between them look like it. */
+export const pointsAlong = (shape: Shape): readonly Point[] =>
+  piecesOf(shape).flatMap((piece) => {
+    const [start, , , end] = piece
+    const steps = isStraight(start, end) ? 1 : Math.min(14, Math.ceil(Math.hypot(end.x - start.x, end.y - start.y) / 8))
+    return Array.from({ length: steps + 1 }, (_, i) => pointOnCurve(piece, i / steps))
+  })
 
 /** The SVG path of the arrowhead at a wire's end. */
-export function arrowheadOf(points: readonly Point[]): string {
+export function arrowheadOf({ points, isVertical }: Shape): string {
   const [before, tip] = points.slice(-2)
   if (!before || !tip) return ""
-  const dx = Math.sign(tip.x - before.x)
+  const dx = isVertical && tip.y !== before.y ? 0 : Math.sign(tip.x - before.x)
   const dy = dx === 0 ? Math.sign(tip.y - before.y) : 0
   return `M${tip.x} ${tip.y}l${-6 * dx - 3.5 * dy} ${-6 * dy - 3.5 * dx}l${7 * dy} ${7 * dx}z`
 }

@@ -8,6 +8,7 @@ import type { Layout } from "../layout/layout.ts"
 import { MessageLayer } from "../packets/message-layer.tsx"
 import { usePlacement } from "../placement.ts"
 import { unscheduledId } from "../stable-slots.ts"
+import { JourneyLayer } from "../visits/journey-layer.tsx"
 import { paintedItems } from "./painted.ts"
 import { PodLayer } from "./pod-layer.tsx"
 import { PodTip } from "./pod-tip.tsx"
@@ -35,6 +36,7 @@ export function Overview(): ReactNode {
       {(geometry, layout) => (
         <>
           <PodLayer geometry={geometry} layout={layout} />
+          <JourneyLayer layout={layout} />
           <MessageLayer geometry={geometry} />
           <PodTip layout={layout} />
         </>

@@ -1,5 +1,6 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { endOf } from "../../../cluster/engine/traffic.ts"
+import { pointOnCurve } from "../layout/wire.ts"
 import { boundsOf, centre, inside, type Point, type Rect } from "../rect.ts"
 
 /** The path of messages between two cards: a cubic curve. */
@@ -75,14 +76,8 @@ function vertical(start: Rect, end: Rect): Lane {
 }
 
 /** The point at `progress` (0 to 1) along a lane. */
-export function pointOn({ start, startControl, endControl, end }: Lane, progress: number): Point {
-  const rest = 1 - progress
-  const [a, b, c, d] = [rest ** 3, 3 * rest ** 2 * progress, 3 * rest * progress ** 2, progress ** 3]
-  return {
-    x: a * start.x + b * startControl.x + c * endControl.x + d * end.x,
-    y: a * start.y + b * startControl.y + c * endControl.y + d * end.y,
-  }
-}
+export const pointOn = ({ start, startControl, endControl, end }: Lane, progress: number): Point =>
+  pointOnCurve([start, startControl, endControl, end], progress)
 
 /** How far a trace's line, tip or cross can reach beyond its lane. */
 const reach = 8

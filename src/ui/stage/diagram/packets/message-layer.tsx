@@ -55,7 +55,7 @@ interface Options extends Pick<Display, "messages" | "wording"> {
 
 /** Paints while there are messages or traces. Returns a function that stops it. */
 function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wording }: Options): () => void {
-  // Users get no lanes: their requests are drawn on the wires, through the Service.
+  // Users get no lanes: their requests travel along the wires.
   const lanes = new Lanes(new Map([...geometry.rects].filter(([id]) => id !== "users")))
   const labels = new LabelPainter(geometry.obstacles)
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")

@@ -2,48 +2,6 @@ import { micros, type Micros } from "../../../core/base/time.ts"
 import type { ResourceView } from "../../../worker/protocol/protocol.ts"
 import type { FlowView } from "../../../worker/protocol/traffic.ts"
 import type { Flows } from "../../cluster/engine/flows.ts"
-import { recentStatsOf } from "./stats.ts"
-
-/** A Service's recent traffic: requests per second, and how many finished requests succeeded and failed. */
-export interface ServiceRate {
-  readonly rate: number
-  readonly answered: number
-  readonly failed: number
-}
-
-/**
- * The recent traffic to a Service by its name, address or node port. Undefined if no running stream of simulated user
- * requests (a flow) targets it.
- */
-export function serviceRateOf(
-  flows: Flows,
-  { name, namespace, summary }: Pick<ResourceView, "name" | "namespace" | "summary">,
-  now: Micros,
-): ServiceRate | undefined {
-  return rateOf(
-    [...flows.values()].filter((flow) => targetsService(flow, name, namespace, summary)),
-    now,
-  )
-}
-
-/** The recent traffic of these flows together. Undefined if none is running. */
-export function rateOf(flows: readonly FlowView[], now: Micros): ServiceRate | undefined {
-  let total: ServiceRate | undefined
-  for (const flow of flows) {
-    if (flow.stopped) continue
-    const { sent, answered, failed, ok } = recentStatsOf(flow, now)
-    // A 4xx is a response, but not a success.
-    const rejected = ok["4xx"] ?? 0
-    const before = total ?? { rate: 0, answered: 0, failed: 0 }
-    const seconds = Math.min(10, Math.max(1, (now - flow.startedAt) / 1_000_000))
-    total = {
-      rate: before.rate + sent / seconds,
-      answered: before.answered + answered - rejected,
-      failed: before.failed + failed + rejected,
-    }
-  }
-  return total
-}
 
 /** The first running flow to a Service, or else its last stopped one; undefined if there has been none. */
 export function flowTo(

@@ -1,0 +1,138 @@
+// Pods without their nodes: an area for each namespace or each workload, with its Services above the Pods and its
+// workloads below them.
+import { groupBy } from "../../../../core/base/group.ts"
+import type { Role } from "../../../../worker/protocol/diagram.ts"
+import type { Appearance } from "../cards/appearance.ts"
+import { isHealthy } from "../cards/machine-cards.ts"
+import { objectCard, problemRow, terminatingPhrase } from "../cards/object-card.ts"
+import { podCard, podHeight } from "../cards/pod-card.ts"
+import { columnsOf, flow as placeInLines, slots, type Area } from "../layout/arrange.ts"
+import { phrase, row, text, type Card } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { factText } from "../scene.ts"
+import { podAreaId, type ClusterFacts } from "./facts.ts"
+import type { Flow } from "./flow.ts"
+import { apiServerService } from "./membership.ts"
+
+const areaWidthMin = 170
+const podWidthMin = 200
+/** Left of the Pods, where wires descend. */
+const gutter = 16
+/** Between the Services, the Pods and the workloads, by level of detail. */
+const sectionGaps = [28, 24, 18, 14, 12]
+
+interface Region {
+  readonly id: string
+  readonly namespace: string | undefined
+  readonly members: readonly Appearance[]
+  readonly x: number
+  readonly width: number
+  readonly row: number
+}
+
+export const hasAreas = (sheet: Sheet, { overview }: ClusterFacts): boolean =>
+  !overview && !sheet.shows("nodes") && (sheet.shows("namespaces") || sheet.shows("pods"))
+
+/** The areas, without their heights. Where several workloads have visitors, only those get one. */
+export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: Omit<Area, "y">): readonly Region[] {
+  const isByNamespace = sheet.shows("namespaces")
+  const members = [...facts.appearances.values()].filter(
+    ({ object: { key, role } }) => ["service", "pod", "workload"].includes(role) && key !== apiServerService,
+  )
+  const all = [...groupBy(members, ({ object }) => (isByNamespace ? object.namespace : object.workload))]
+  const visited = all.filter(([, own]) => own.some(({ object }) => flow.reached.has(object.key)))
+  const groups = isByNamespace || visited.length < 2 ? all : visited
+  const { gap } = sheet.density
+  const columns = columnsOf(groups.length, Math.floor((area.width + gap) / (areaWidthMin + gap)))
+  const width = Math.floor((area.width + gap) / columns - gap)
+  return groups.map(([name, own], i) => ({
+    id: `${isByNamespace ? "namespace" : "area"}:${name}`,
+    namespace: isByNamespace ? name : undefined,
+    members: own,
+    x: area.x + (i % columns) * (width + gap),
+    width,
+    row: Math.floor(i / columns),
+  }))
+}
+
+/** Where the cards in the areas will roughly be, so that their visitors can stand above them. */
+export const centresIn = (regions: readonly Region[]): ReadonlyMap<string, number> =>
+  new Map(regions.flatMap(({ members, x, width }) => members.map(({ object }) => [object.key, x + width / 2] as const)))
+
+/** Returns the height. */
+export function placeAreas(sheet: Sheet, facts: ClusterFacts, regions: readonly Region[], top: number): number {
+  let y = top
+  for (const [index, cells] of groupBy(regions, (region) => String(region.row))) {
+    const needs = cells.map((region) => sheet.measure((scratch) => placeArea(scratch, facts, region, 0, 0)))
+    const height = sheet.hold(`areas ${index}`, Math.max(...needs))
+    for (const region of cells) placeArea(sheet, facts, region, y, height)
+    y += height + sheet.density.gap
+  }
+  return Math.max(0, y - sheet.density.gap - top)
+}
+
+/** Returns the height that it needs. */
+function placeArea(sheet: Sheet, facts: ClusterFacts, region: Region, top: number, height: number): number {
+  const { t, density } = sheet
+  const { id, namespace, members } = region
+  const [padding, sectionGap = 0] = [density.padX, sectionGaps[density.level]]
+  const inner = { x: region.x + padding, width: region.width - 2 * padding }
+  const having = (role: Role): readonly Appearance[] => members.filter(({ object }) => object.role === role)
+  const cardsOf = (role: "service" | "workload"): readonly Card[] =>
+    sheet.shows(`${role}s`)
+      ? having(role).map((each) => {
+          const isBrief = having(role).length > 1 || (role === "service" && density.level >= level.snug)
+          return objectCard(sheet, each, { isBrief, showsNamespace: namespace === undefined })
+        })
+      : []
+  const placeCards = (target: Sheet, cards: readonly Card[], y: number): number =>
+    placeInLines(target, cards, { ...inner, y }, { gap: density.cardGap, parent: id, slack: 6, isCentred: true })
+
+  let y = top + padding
+  const services = placeCards(sheet, cardsOf("service"), y)
+  y += services > 0 ? services + sectionGap : 0
+  y += placePods(sheet, facts, id, having("pod"), { x: region.x + gutter, y, width: region.width - gutter - padding })
+  const state = facts.graph.terminating?.includes(`namespaces/${namespace}`) && terminatingPhrase(sheet)
+  const name = phrase(
+    text(t("views>cluster>namespace"), "muted", density.body),
+    text(namespace ?? "", "name", density.body + 1),
+  )
+  const heading: Card = { id: `title:${id}`, frame: "none", rows: [row(name, state)] }
+  const headingHeight = namespace === undefined ? 0 : sheet.heightOf(heading, inner.width) + density.cardGap
+  const workloads = sheet.measure((scratch) => placeCards(scratch, cardsOf("workload"), 0))
+  const below = workloads + headingHeight + padding
+  const needed = y - top + (workloads > 0 ? sectionGap : 0) + below
+  const bottom = top + Math.max(height, needed)
+  placeCards(sheet, cardsOf("workload"), bottom - below)
+  if (namespace !== undefined)
+    sheet.place(heading, { ...inner, y: bottom - padding - headingHeight + density.cardGap }, id)
+  sheet.group(id, { x: region.x, y: top, width: region.width, height: bottom - top }, { frame: "group" })
+  return needed
+}
+
+function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: readonly Appearance[], area: Area): number {
+  const { t, density } = sheet
+  const gap = Math.max(6, density.cardGap)
+  const count = Math.max(1, Math.floor((area.width + gap) / (podWidthMin + gap)))
+  const width = Math.floor((area.width + gap) / count - gap)
+  const items = pods.map((pod) => {
+    const problem = factText(t, pod.object.problem)
+    const showsProblem = pods.find(({ object }) => factText(t, object.problem) === problem) === pod
+    const card = podCard(sheet, pod, width, { showsProblem })
+    // Its node is not drawn, so the Pod tells of the machine's failure.
+    const host = hosts.find(({ name }) => name === pod.object.pod?.node)
+    if (!host || isHealthy(host)) return { card, width }
+    const fault = t(`views>cluster>machine>${host.condition === "up" ? "cut" : host.condition}`, { node: host.name })
+    const rows = [...card.rows, problemRow(sheet, fault)]
+    return {
+      card: { ...card, marks: ["problem", "dashed"] as const, rows, description: `${card.description} ${fault}.` },
+      width,
+    }
+  })
+  sheet.rects.set(podAreaId(id), { ...area, height: 0 })
+  const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
+  const height = slots(sheet, items, area, { name: id, parent: id, columns, gap })
+  const reservedRows = Math.ceil((pods.length + sheet.reserve) / count) - Math.ceil(pods.length / count)
+  return Math.max(podHeight(sheet), height + reservedRows * (podHeight(sheet) + gap))
+}

@@ -1,0 +1,165 @@
+// The wires of the Cluster view. Requests curve down from row to row, and enter a Pod from above. If another card is in
+// the way, they descend in a lane at the left of its node. A workload's arrow rises to each Pod that it has just started.
+import { groupBy } from "../../../../core/base/group.ts"
+import { groupId, type Box, type Sheet } from "../layout/sheet.ts"
+import { arrowLength, type Wire } from "../layout/wire.ts"
+import { isNamed } from "../named.ts"
+import { centre, overlaps, type Point, type Rect } from "../rect.ts"
+import { drawnLinks, type FlowLink } from "../visits/flow-links.ts"
+import { podAreaId, withRole, type ClusterFacts } from "./facts.ts"
+import type { Flow } from "./flow.ts"
+import { hasTags } from "./membership.ts"
+
+/** The box of the empty band above the nodes, in which wires fan out. */
+export const channelId = "channel"
+/** The line below the nodes. */
+export const floorId = "floor"
+
+const laneGap = 6
+/** More arrows than this are drawn only while their workload is in focus. */
+const startsMax = 4
+/** The wires of more Services than this cannot be followed by eye. */
+const wiredMax = 2
+
+const bottomOf = (rect: Rect): Point => ({ x: centre(rect).x, y: rect.y + rect.height })
+
+const isPod = (id: string): boolean => id.startsWith("pods/")
+
+export function clusterWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): readonly Wire[] {
+  return [...requestWires(sheet, facts, flow), ...startWires(sheet, facts)]
+}
+
+/** Cards with the same several targets share a junction, which stands for the hidden Service. */
+function withJunctions(sheet: Sheet, links: readonly FlowLink[]): readonly FlowLink[] {
+  const channel = sheet.rects.get(channelId)
+  const isAbove = ({ from, to }: FlowLink): boolean =>
+    channel !== undefined && isPod(to) && !from.startsWith("services/") && !from.startsWith("tunnel:")
+  const targets = groupBy(links.filter(isAbove), ({ from }) => from)
+  const alike = groupBy([...targets], ([, own]) => own.map(({ to }) => to).join(" "))
+  const joined = [...alike.values()].flatMap((members): readonly FlowLink[] => {
+    const [first, own] = members[0] ?? ["", []]
+    if (members.length < 2 || !channel) return members.flatMap(([, each]) => each)
+    const id = `junction:${first}`
+    const place = { x: centre(sheet.rects.get(first) ?? channel).x, y: channel.y + channel.height * 0.45, width: 1 }
+    sheet.place({ id, frame: "none", rows: [], isOverlay: true }, { ...place, height: 1 })
+    return [
+      ...members.map(([from]): FlowLink => ({ from, to: id, state: "active" })),
+      ...own.map((link) => ({ ...link, from: id })),
+    ]
+  })
+  return [...links.filter((link) => !isAbove(link)), ...joined]
+}
+
+function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): readonly Wire[] {
+  const { rects } = sheet
+  const boxes = new Map(sheet.boxes.map((box) => [box.id, box]))
+  // A Pod that has no node, or has it in the control plane's row, is out of the requests' way.
+  const links = withJunctions(
+    sheet,
+    drawnLinks(flow.links, (id) => boxes.has(id)).filter(({ to }) => boxes.get(to)?.parent !== groupId("tray")),
+  )
+  const isTagged = sheet.shows("services") && hasTags(facts) && flow.hasServiceRow
+  const visited = new Set(links.filter(({ from, to }) => isPod(to) && flow.reached.has(from)).map(({ from }) => from))
+  const keepsWires = (from: string): boolean =>
+    !isTagged ||
+    !from.startsWith("services/") ||
+    isNamed(facts.named, from) ||
+    (visited.size <= wiredMax && visited.has(from))
+  const senders = [...new Set(links.filter(({ from, to }) => isPod(to) && keepsWires(from)).map(({ from }) => from))]
+  const controlTop = rects.get(floorId)?.y ?? Infinity
+  return links.flatMap((link): Wire | [] => {
+    const [from, to, pod] = [rects.get(link.from), rects.get(link.to), boxes.get(link.to)]
+    if (!from || !to) return []
+    const isBand = link.from === flow.band
+    const wire = { ...link, purpose: "flow", isVertical: true, isTunnel: link.from.startsWith("tunnel:") } as const
+    if (!isPod(link.to) || !pod) {
+      const start = bottomOf(from)
+      return { ...wire, points: [start, { x: link.to === flow.band ? start.x : centre(to).x, y: to.y }] }
+    }
+    const siblings = senders.filter((sender) =>
+      links.some((each) => each.from === sender && boxes.get(each.to)?.parent === pod.parent),
+    )
+    const lane = Math.min(wiredMax - 1, Math.max(0, siblings.indexOf(link.from)))
+    const sharing = links.filter((each) => each.to === link.to && senders.includes(each.from))
+    const shift = 22 * (Math.max(0, sharing.indexOf(link)) - Math.max(0, sharing.length - 1) / 2)
+    const descent = descentTo(sheet, pod, bottomOf(from).y, lane, shift)
+    const start = isBand ? { x: descent[0]?.x ?? 0, y: bottomOf(from).y } : bottomOf(from)
+    return {
+      ...wire,
+      points: [start, ...descent],
+      colour: senders.length > 1 || isTagged ? facts.appearances.get(link.from)?.colour : undefined,
+      isOnDemand: !keepsWires(link.from) || to.y >= controlTop,
+    }
+  })
+}
+
+const subjectOfParent = ({ parent = "" }: Box): string => parent.slice(groupId("").length)
+
+/** The corners from the level at which a wire has fanned out, to a Pod. `top` is where the wire starts. */
+function descentTo(sheet: Sheet, pod: Box, top: number, lane: number, shift: number): readonly Point[] {
+  const { rect } = pod
+  const podArea = sheet.rects.get(podAreaId(subjectOfParent(pod))) ?? rect
+  const channel = sheet.rects.get(channelId)
+  const fannedOut = channel && top <= channel.y + channel.height ? channel.y + channel.height : podArea.y - 6
+  const y = Math.max(top, Math.min(fannedOut, rect.y - arrowLength))
+  const x = centre(rect).x + shift
+  const above = { x: x - 1, y, width: 2, height: rect.y - y }
+  const isClear = !sheet.boxes.some((box) => box.subject === undefined && !box.isOverlay && overlaps(box.rect, above))
+  if (isClear)
+    return [
+      { x, y },
+      { x, y: rect.y },
+    ]
+  const laneX = podArea.x - arrowLength - laneGap * lane
+  return [{ x: laneX, y }, ...fromLane(rect, laneX, podArea.x)]
+}
+
+/** A Pod that is not first in its row is reached from above: an arrow from the left would seem to leave its neighbour. */
+function fromLane(pod: Rect, laneX: number, podsLeft: number): readonly Point[] {
+  const y = pod.y + Math.min(16, pod.height / 2)
+  if (pod.x <= podsLeft + 1)
+    return [
+      { x: laneX, y },
+      { x: pod.x, y },
+    ]
+  const gap = { x: pod.x + arrowLength, y: pod.y - 3 }
+  return [{ x: laneX, y: gap.y }, gap, { x: gap.x, y: pod.y + 4 }]
+}
+
+function startWires(sheet: Sheet, facts: ClusterFacts): readonly Wire[] {
+  const { t, rects, boxes } = sheet
+  const starts = withRole(facts, "workload").flatMap(({ object: { key, slots = [] } }) =>
+    slots.flatMap(({ pod, isNew, look }) => {
+      const [from, box] = [rects.get(key), boxes.find(({ id }) => id === pod)]
+      return isNew && from && box && box.rect.y + box.rect.height < from.y ? { key, from, box, look } : []
+    }),
+  )
+  const floor = rects.get(floorId)?.y
+  return starts.map(({ key, from, box }): Wire => {
+    const { rect } = box
+    const start = { x: centre(from).x, y: from.y }
+    const [x, bottom] = [rect.x + rect.width - 30, rect.y + rect.height]
+    const neighbours = boxes.filter(({ id, parent }) => isPod(id) && parent === box.parent)
+    const belowPods = Math.max(...neighbours.map((each) => each.rect.y + each.rect.height)) + arrowLength
+    const y = Math.min(start.y, Math.max(belowPods, floor !== undefined && floor < from.y ? floor : 0))
+    const own = starts.filter((each) => each.key === key)
+    const starting = own.filter((each) => each.look !== "ready")
+    const hasLabel = (starting[0] ?? own[0])?.box === box && start.y - y > 24
+    const label =
+      starting.length > 0
+        ? t("views>slots>starts", { count: starting.length })
+        : t("views>slots>started", { count: own.length })
+    return {
+      from: key,
+      to: box.id,
+      purpose: "control",
+      state: "inactive",
+      isVertical: true,
+      isOnDemand: starts.length > startsMax,
+      colour: box.colour,
+      points: [start, { x, y }, { x, y: bottom }],
+      label: hasLabel ? label : undefined,
+      labelAt: { x: (start.x + x) / 2, y: (start.y + y) / 2 },
+    }
+  })
+}

@@ -1,0 +1,51 @@
+import { use, useEffect, useEffectEvent, useRef, type ReactNode } from "react"
+import { ViewportPortal } from "reactflow"
+import type { Journey } from "../../../../worker/protocol/visits.ts"
+import { onJourneys } from "../../../cluster/engine/connection.ts"
+import { world } from "../../../cluster/engine/world.ts"
+import type { Layout } from "../layout/layout.ts"
+import { OtherBranchContext } from "../scene.ts"
+import { Dots } from "./dots.ts"
+import { LossMarks } from "./loss-marks.tsx"
+
+/** A frame brings the requests of this long at most, and they start as far apart as they were sent. */
+const spreadMillisMax = 250
+
+/** The requests that travel through a view, and the places where some were lost. */
+export function JourneyLayer({ layout }: { readonly layout: Layout }): ReactNode {
+  if (use(OtherBranchContext)) return null
+  return (
+    <ViewportPortal>
+      <LossMarks layout={layout} />
+      <DotLayer layout={layout} />
+    </ViewportPortal>
+  )
+}
+
+function DotLayer({ layout }: { readonly layout: Layout }): ReactNode {
+  const layer = useRef<HTMLDivElement>(null)
+  const show = useEffectEvent((dots: Dots, journeys: readonly Journey[], since: number): void => {
+    const span = Math.max(1, world.getState().now - since)
+    const spread = Math.min(spreadMillisMax, span / 1_000)
+    for (const journey of journeys) dots.show(journey, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
+  })
+  useEffect(() => {
+    if (!layer.current) return undefined
+    const dots = new Dots(layer.current)
+    const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
+    const subscriptions = [
+      onJourneys((journeys, since) => reducedMotion.matches || show(dots, journeys, since)),
+      // The requests on screen do not belong to the moment that a seek has led to, and a level may hide them.
+      world.subscribe(({ now, branch, booted, playing, end, policy }, before) => {
+        const hasJumped = now < before.now || (!playing && !before.playing && now !== before.now && now < end)
+        if (hasJumped || branch !== before.branch || booted !== before.booted || policy.level !== before.policy.level)
+          dots.clear()
+      }),
+    ]
+    return () => {
+      for (const unsubscribe of subscriptions) unsubscribe()
+      dots.clear()
+    }
+  }, [])
+  return <div ref={layer} aria-hidden="true" className="absolute z-5" data-testid="request-dots" data-no-export />
+}

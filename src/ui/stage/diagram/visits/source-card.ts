@@ -1,0 +1,84 @@
+import type { HostView } from "../../../../worker/protocol/protocol.ts"
+import type { Source } from "../../../../worker/protocol/visits.ts"
+import { machineFault } from "../cards/machine-cards.ts"
+import { icon, phrase, row, text, type Card } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { textWidth } from "../layout/text-width.ts"
+import { rowWidth } from "../layout/typeset.ts"
+import { isNamed } from "../named.ts"
+import { sentences } from "../scene.ts"
+
+interface Facts {
+  readonly sources: readonly Source[]
+  readonly hosts: readonly HostView[]
+  readonly named: readonly string[]
+}
+
+const icons = { users: "users", browser: "laptop", terminal: "terminal" } as const
+const widthMin = 220
+const scoreSize = 20
+/** The counts have room for this number, so that they grow without a new layout. */
+const roomFor = { served: 4444, lost: 444 }
+
+/** Who sends requests, with counts that follow the clock by themselves. They share a row of this width. */
+export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, width: number): readonly Card[] {
+  if (!sheet.shows("users")) return []
+  const { t, density } = sheet
+  const machine = hosts.find(({ role }) => role === "users")
+  const size = density.level < level.tight ? density.body + 1 : density.body
+  const hasGroups = sources.filter(({ type }) => type === "users").length > 1
+  // The address matters where it tells groups apart, or where the way in is the subject.
+  const showsTarget = (source: Source): boolean =>
+    source.type === "users"
+      ? hasGroups
+      : isCounted(source) && (sheet.isPicked("entrances") || source.type === "terminal")
+  // Beside the visitors, the learner's own requests need no counts: the browser and the terminal show each outcome.
+  const isCounted = ({ type }: Source): boolean => type === "users" || sources.every((each) => each.type !== "users")
+  const widthMax = Math.min(width, Math.max(widthMin, width / sources.filter(isCounted).length - density.gap))
+  // Groups of users are there to be compared, so their counts are large, and on a line of their own.
+  const isScore = hasGroups && sheet.isPicked("users") && density.level < level.dense
+  const countSize = isScore ? scoreSize : size
+  const cardOf = (source: Source): Card => {
+    const { id, type, target, rate } = source
+    const name = t(`views>source>${type}`)
+    const pace = rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
+    const title = row(
+      phrase(icon(icons[type], 16), text(name, isCounted(source) ? "name" : "plain", size)),
+      showsTarget(source) && phrase(text(target, "label", density.small)),
+      (hasGroups || !sheet.isPicked("users")) && phrase(text(pace, "muted", density.small)),
+    )
+    const counts = row(
+      ...(isCounted(source) ? (["served", "lost"] as const) : []).map((outcome) => {
+        const room = textWidth(t(`views>source>${outcome}`, { number: roomFor[outcome] }), countSize, "bold")
+        return phrase({ type: "tally", source: id, outcome, width: room, size: countSize })
+      }),
+    )
+    const fitsOneLine = !isScore && rowWidth([...title, ...counts]) + 2 * (density.padX + 4) <= widthMax
+    return {
+      id,
+      frame: "pill",
+      isCentred: true,
+      selects: id === "users" ? undefined : type === "users" ? "users" : "laptop",
+      description: sentences(t("views>source>spoken", { name, target }), pace),
+      rows: [
+        ...(fitsOneLine ? [[...title, ...counts]] : [title, counts]),
+        row(type === "users" && machine && machineFault(sheet, machine)),
+      ],
+    }
+  }
+  const isAskedFor = isNamed(named, "users") || (sources.length === 0 && sheet.isPicked("users"))
+  const isAbsent = machine !== undefined && isAskedFor && !sources.some(({ id }) => id === "users")
+  return [...(isAbsent ? [absentUsers(sheet, size)] : []), ...sources.map(cardOf)]
+}
+
+function absentUsers({ t, density }: Sheet, size: number): Card {
+  const [name, note] = [t("views>source>users"), t("views>source>none")]
+  return {
+    id: "users",
+    frame: "pill",
+    marks: ["dashed"],
+    description: sentences(name, note),
+    rows: [row(phrase(icon("users", 16), text(name, "name", size)), phrase(text(note, "muted", density.small)))],
+  }
+}

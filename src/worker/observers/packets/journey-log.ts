@@ -1,0 +1,167 @@
+import type { BrowserState } from "../../../commands/browser/browser.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { Actor, Host } from "../../../core/sim/host.ts"
+import type { ActorId, Body } from "../../../core/sim/types.ts"
+import type { Departure } from "../../../machine/net/packet-tap.ts"
+import type { Journey } from "../../protocol/visits.ts"
+import type { ConnectionTrace } from "./connection-trace.ts"
+import { networkOn } from "./places.ts"
+
+export type Sender =
+  | { readonly type: "users"; readonly flow: string }
+  | { readonly type: "browser" | "terminal" | "pod" }
+
+/** A request that is being followed. */
+export interface FollowedRequest {
+  readonly id: number
+  readonly sender: Sender
+  readonly sentAt: Micros
+  /** Undefined if it was never sent, because its DNS lookup failed. */
+  readonly trace: ConnectionTrace | undefined
+  readonly outcome: Journey["outcome"]
+}
+
+interface Entry extends Omit<FollowedRequest, "trace" | "outcome"> {
+  trace: ConnectionTrace | undefined
+  /** What the client has made of it. */
+  verdict?: "served" | "lost"
+}
+
+/** The requests of one sender that are followed in a second of the viewer's time. All Pods count as one sender. */
+const perSecondMax = 12
+/** So many may follow each other at once, as random arrivals do. */
+const burstMax = 4
+const entriesMax = 160
+/** After this long without a reader, as in a hidden tab, no more requests are followed. */
+const unreadSpanMax = seconds(10)
+/** No client of the page waits longer, apart from a command without a timeout. */
+const timeout = seconds(35)
+
+/** Whether it has failed in a way that its client is told of. After any other, it waits, and may send its packet again. */
+export const isReported = ({ state, failure }: ConnectionTrace): boolean =>
+  state === "failed" && ["refused", "reset", "closed", "unreachable"].includes(failure)
+
+const tagOf = ({ payload }: Departure): string => (payload as { readonly tag?: string } | undefined)?.tag ?? ""
+
+/** Whether it asks a server for something, unlike a DNS query, a TLS handshake or a probe. */
+const isRequest = ({ flow, payload }: Departure): boolean =>
+  flow !== 0 && ["container/get", "container/request"].includes((payload as Partial<Body> | undefined)?.type ?? "")
+
+/**
+ * Follows requests from their start to their outcome, for the diagram. `PacketCapture` offers it each request, and it
+ * takes as many as a viewer can see at the current speed. The reader calls `take` for each frame.
+ */
+export class JourneyLog {
+  /** Simulated seconds per second. */
+  speed = 1
+  /** By client and tag. */
+  readonly #open = new Map<string, Entry>()
+  /** When each sender has its next turn. */
+  readonly #turns = new Map<string, number>()
+  #ended: Entry[] = []
+  #nextId = 1
+  #takenAt = Infinity
+  /** The browser's latest page load. Only its first request is a visit; the rest are for style sheets and images. */
+  #load = 0
+
+  /** Follows a request if it is its sender's turn. Only then does it call `traceOf`, and return the result. */
+  offer(
+    now: Micros,
+    host: Host,
+    actor: Actor,
+    departure: Departure,
+    traceOf: () => ConnectionTrace,
+  ): ConnectionTrace | undefined {
+    if (!isRequest(departure)) return undefined
+    const key = `${actor.id} ${tagOf(departure)}`
+    const sender = this.#senderOf(host, actor, departure)
+    if (!sender) return undefined
+    const known = this.#open.get(key)
+    // Users repeat a request whose kept connection was reset. Other clients reuse a tag for their next request.
+    if (known && sender.type === "users") return (known.trace = traceOf())
+    if (known) this.#end(key, known)
+    if (!this.#takesTurn(now, sender)) return undefined
+    const trace = traceOf()
+    this.#open.set(key, { id: this.#nextId++, sender, sentAt: now, trace })
+    return trace
+  }
+
+  /** A client has accepted an answer, or has given up. */
+  conclude(client: ActorId, tag: string, verdict: "served" | "lost"): void {
+    const key = `${client} ${tag}`
+    const entry = this.#open.get(key)
+    if (!entry) return
+    entry.verdict = verdict
+    this.#end(key, entry)
+  }
+
+  /** A request of the users has failed before it could be sent. */
+  addUnsent(now: Micros, flow: string): void {
+    const sender = { type: "users", flow } as const
+    if (this.#takesTurn(now, sender))
+      this.#addEnded({ id: this.#nextId++, sender, sentAt: now, trace: undefined, verdict: "lost" })
+  }
+
+  /** Notices the timeouts of commands, of the browser and of programs in containers. */
+  onEvent(client: ActorId, body: Body): void {
+    if (body.type === "network/late") this.conclude(client, String(body.id), "lost")
+    else if (body.type === "request/late") this.conclude(client, `request/${body.process}`, "lost")
+  }
+
+  /** The requests that have ended since the last call, and those that are waiting somewhere, oldest first. */
+  take(now: Micros): readonly FollowedRequest[] {
+    this.#takenAt = now
+    const waiting: FollowedRequest[] = []
+    for (const [key, entry] of this.#open) {
+      // The users' client has its own rules, and always concludes.
+      const isOver = entry.sender.type !== "users" && outcomeOf(entry) !== "unknown"
+      if (isOver || now - entry.sentAt > timeout) this.#end(key, entry)
+      else if (entry.trace?.state !== "travelling") waiting.push({ ...entry, outcome: "waiting" })
+    }
+    const ended = this.#ended.map((entry): FollowedRequest => ({ ...entry, outcome: outcomeOf(entry) }))
+    this.#ended = []
+    return [...ended, ...waiting].toSorted((a, b) => a.id - b.id)
+  }
+
+  #end(key: string, entry: Entry): void {
+    this.#open.delete(key)
+    this.#addEnded(entry)
+  }
+
+  #addEnded(entry: Entry): void {
+    if (this.#ended.push(entry) > entriesMax) this.#ended.shift()
+  }
+
+  #senderOf(host: Host, { program, state }: Actor, departure: Departure): Sender | undefined {
+    if (program === "traffic") return { type: "users", flow: tagOf(departure).replace(/\/\d+$/, "") }
+    if (program === "browser") {
+      const { loads } = state as BrowserState
+      const isFirst = this.#load !== loads
+      this.#load = loads
+      return isFirst ? { type: "browser" } : undefined
+    }
+    // The checks of goals and the scrapes of metrics are no part of the application.
+    if (program === "scenario-agent" || program === "prometheus") return undefined
+    if (host.spec.facts["role"] === "laptop") return program === "terminal" ? { type: "terminal" } : undefined
+    const isCall = networkOn(host)?.interfaces.has(departure.source) && departure.to.address !== departure.source
+    return isCall ? { type: "pod" } : undefined
+  }
+
+  #takesTurn(now: Micros, sender: Sender): boolean {
+    // The learner's own commands are counted from here, so none is left out.
+    if (sender.type === "terminal") return true
+    if (this.#open.size >= entriesMax || now - this.#takenAt > unreadSpanMax * this.speed) return false
+    const name = sender.type === "users" ? `users ${sender.flow}` : sender.type
+    const interval = (seconds(1) * this.speed) / perSecondMax
+    const turn = Math.max(this.#turns.get(name) ?? -Infinity, now - (burstMax - 1) * interval)
+    if (turn > now) return false
+    this.#turns.set(name, turn + interval)
+    return true
+  }
+}
+
+function outcomeOf({ verdict, trace }: Entry): "served" | "lost" | "unknown" {
+  if (verdict) return verdict
+  if (trace?.state === "answered") return trace.reply?.isError ? "lost" : "served"
+  return trace && isReported(trace) ? "lost" : "unknown"
+}

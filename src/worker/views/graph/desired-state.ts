@@ -1,0 +1,47 @@
+// What a controller wants, beside the Pods that it has.
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import { groupBy } from "../../../core/base/group.ts"
+import { parseInstant } from "../../../core/base/instant.ts"
+import { seconds } from "../../../core/base/time.ts"
+import type { GraphObject, Slot } from "../../protocol/diagram.ts"
+import type { ObjectIndex } from "./object-index.ts"
+import { shortImage } from "./replicas.ts"
+
+/** How long a Pod counts as new, so that a reader can still see who started it. */
+const newSpan = seconds(30)
+
+/** The tag of the first container's image, unless it says nothing. */
+export function versionOf(spec: Pick<Pod["spec"], "containers"> | undefined): string | undefined {
+  const [, tag] = shortImage(spec?.containers[0]?.image).split(":")
+  return tag === "latest" ? undefined : tag
+}
+
+/** A controller counts neither a Pod that is being deleted nor one that has finished. */
+const isActive = ({ metadata, status }: Pod): boolean =>
+  !metadata.deletionTimestamp && status.phase !== "Succeeded" && status.phase !== "Failed"
+
+const createdAt = (index: ObjectIndex, key: string): number =>
+  parseInstant(index.all.get(key)?.metadata.creationTimestamp ?? "") ?? 0
+
+/** Gives each controller a slot for each of its active Pods, oldest first. `instant` is the time of day. */
+export function withSlots(
+  objects: readonly GraphObject[],
+  index: ObjectIndex,
+  instant = Infinity,
+): readonly GraphObject[] {
+  const owned = objects
+    .filter(({ key, pod }) => pod && isActive(index.all.get(key) as Pod))
+    .flatMap((pod) => index.ancestry(pod.key).map((owner) => ({ owner, pod })))
+  const podsOf = groupBy(owned, ({ owner }) => owner)
+  const slotOf = (owner: string, { key, look, version }: GraphObject): Slot => {
+    const created = createdAt(index, key)
+    // The Pods that came with their controller need no explanation once they are ready.
+    const isNew = instant - created < newSpan && (look !== "ready" || created - createdAt(index, owner) > seconds(5))
+    return { pod: key, look, version, ...(isNew && { isNew }) }
+  }
+  return objects.map((object) =>
+    object.wanted === undefined
+      ? object
+      : { ...object, slots: (podsOf.get(object.key) ?? []).map(({ pod }) => slotOf(object.key, pod)) },
+  )
+}

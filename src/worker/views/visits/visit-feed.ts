@@ -1,0 +1,141 @@
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { withoutPort, type WebRequest } from "../../../machine/net/web.ts"
+import { JourneyLog, type FollowedRequest } from "../../observers/packets/journey-log.ts"
+import { PacketCapture } from "../../observers/packets/packet-capture.ts"
+import type { DiagramData } from "../../protocol/diagram.ts"
+import type { Entrance, Journey } from "../../protocol/visits.ts"
+import { ObjectIndex } from "../graph/object-index.ts"
+import type { ObjectTracker } from "../object-changes.ts"
+import { AddressBook } from "./address-book.ts"
+import { RecentLosses } from "./losses.ts"
+import { sourcesIn, type Sending, type TerminalRequests } from "./sources.ts"
+import { stopsOf } from "./stops.ts"
+import { unhealthyNodesIn } from "./ways.ts"
+
+/** How much of the requests a run may show. */
+export interface VisitOptions {
+  /** "outcomes": only what the senders see. "ways": also what the API's objects imply. "journeys": where each went. */
+  readonly shows: "outcomes" | "ways" | "journeys"
+  readonly withCalls: boolean
+  /** Simulated seconds per second, or 0 during a skip. */
+  readonly speed: number
+}
+
+export interface VisitUpdate extends Required<Pick<DiagramData, "visits" | "tallies" | "losses">> {
+  readonly journeys: readonly Journey[]
+}
+
+/** During a skip, requests are sampled as at this speed. */
+const skipSpeed = 20
+
+/** The requests that the diagram draws. It follows single ones from the first call of `take` until `close`. */
+export class VisitFeed {
+  #kernel: Kernel | undefined
+  #log = new JourneyLog()
+  #terminal: TerminalRequests | undefined
+  #index: { readonly objects: ObjectTracker; readonly version: number; readonly value: ObjectIndex } | undefined
+  /** The last stop of each waiting request, as it was sent. */
+  #waiting = new Map<number, string>()
+  #losses = new RecentLosses()
+
+  take(kernel: Kernel, objects: ObjectTracker, { shows, withCalls, speed }: VisitOptions): VisitUpdate {
+    this.#follow(kernel, shows === "journeys")
+    this.#log.speed = speed || skipSpeed
+    let known: AddressBook | undefined
+    const book = (): AddressBook => (known ??= new AddressBook(kernel, this.#indexOf(objects)))
+    const requests = this.#log.take(kernel.now).filter(({ sender }) => withCalls || sender.type !== "pod")
+    for (const request of requests) if (request.sender.type === "terminal") this.#countCommand(request)
+    const unhealthy = shows === "journeys" ? unhealthyNodesIn(kernel) : () => []
+    const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
+    const waiting = this.#waiting
+    const journeys = this.#changed(requests.flatMap((request) => journeyOf(request, sources, book()) ?? []))
+    for (const journey of journeys) this.#losses.add(journey, requests.find(({ id }) => id === journey.id)?.trace)
+    const showsWays = shows !== "outcomes"
+    return {
+      visits: {
+        sources: sources.map(({ id, type, target, rate, way }) => ({
+          id,
+          type,
+          target,
+          ...(rate !== undefined && { rate }),
+          way: showsWays ? way.stages : [],
+        })),
+        entrances: showsWays ? entrancesOf(sources, book()) : [],
+      },
+      tallies: Object.fromEntries(sources.map(({ id, tally }) => [id, tally])),
+      losses: this.#losses.at(kernel.now, speed),
+      // A skip is too fast to watch. Its requests only leave the marks of their losses.
+      journeys: speed === 0 ? journeys.filter(({ id }) => waiting.has(id)) : journeys,
+    }
+  }
+
+  close(): void {
+    if (this.#kernel?.tap instanceof PacketCapture) this.#kernel.tap.journeys = undefined
+    this.#log = new JourneyLog()
+    this.#waiting.clear()
+    this.#losses = new RecentLosses()
+  }
+
+  #follow(kernel: Kernel, isOn: boolean): void {
+    // A seek replaces the kernel.
+    if (kernel !== this.#kernel) this.#terminal = undefined
+    if (kernel !== this.#kernel || !isOn) this.close()
+    this.#kernel = kernel
+    // The packets of a cluster in two workers cannot be followed.
+    if (!isOn || kernel.setup.owns) return
+    const capture = kernel.tap instanceof PacketCapture ? kernel.tap : new PacketCapture(kernel)
+    capture.journeys = this.#log
+  }
+
+  #indexOf(objects: ObjectTracker): ObjectIndex {
+    const { version } = objects
+    if (this.#index?.objects !== objects || this.#index.version !== version)
+      this.#index = { objects, version, value: new ObjectIndex(objects.all) }
+    return this.#index.value
+  }
+
+  #countCommand({ trace, outcome, sentAt }: FollowedRequest): void {
+    if (!trace) return
+    const { to, payload } = trace.departure
+    const host = withoutPort((payload as Partial<WebRequest>).host ?? to.address)
+    const before = this.#terminal
+    const isSame = before?.destination.host === host && before.destination.port === to.port
+    const { served, lost } = isSame ? before.tally : { served: 0, lost: 0 }
+    this.#terminal = {
+      destination: { addresses: [to.address], port: to.port, host },
+      tally: { served: served + Number(outcome === "served"), lost: lost + Number(outcome === "lost") },
+      lastSentAt: sentAt,
+    }
+  }
+
+  /** Leaves out those that still wait at the same stop. */
+  #changed(journeys: readonly Journey[]): readonly Journey[] {
+    const before = this.#waiting
+    const waiting = journeys.filter(({ outcome }) => outcome === "waiting")
+    this.#waiting = new Map(waiting.map(({ id, stops }) => [id, stops.at(-1) ?? ""]))
+    return journeys.filter(({ id }) => !this.#waiting.has(id) || this.#waiting.get(id) !== before.get(id))
+  }
+}
+
+function journeyOf(
+  { id, sender, sentAt, trace, outcome }: FollowedRequest,
+  sources: readonly Sending[],
+  book: AddressBook,
+): Journey | undefined {
+  const source =
+    sender.type === "pod"
+      ? trace && book.at({ address: trace.departure.source, port: 0 })?.id
+      : sources.find((each) => (sender.type === "users" ? each.flows.includes(sender.flow) : each.id === sender.type))
+          ?.id
+  return source === undefined ? undefined : { id, source, sentAt, outcome, stops: trace ? stopsOf(book, trace) : [] }
+}
+
+/** Those that are in use, every open tunnel and every load balancer. */
+function entrancesOf(sources: readonly Sending[], { laptop, balancers }: AddressBook): readonly Entrance[] {
+  const all = [
+    ...laptop.tunnels.filter(({ isOpen }) => isOpen),
+    ...balancers,
+    ...sources.flatMap(({ way }) => way.entrances),
+  ]
+  return [...new Map(all.map((entrance) => [entrance.id, entrance])).values()]
+}
