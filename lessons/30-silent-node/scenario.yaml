@@ -12,6 +12,10 @@ spec:
     reveal: Never
     do:
       run: echo "$(kubectl get service shop -o jsonpath='{.status.loadBalancer.ingress[0].ip}') shop.example" | sudo tee -a /etc/hosts
+  - name: visitors
+    when: reaches('laptop', 'http://shop.example')
+    reveal: Never
+    do: {traffic: {name: visitors, to: svc/shop, from: outside, rps: 2}}
   # The delay leaves time to change the Deployment after a rewind.
   - name: silence
     title: The machine freezes
