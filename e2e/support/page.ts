@@ -123,7 +123,7 @@ const menus = {
   clusters: /^fresh-cluster$/,
   "theme-menu": /^theme-(light|dark|system)$/,
   "instructor-menu": /^menu-(faults|instructors)$/,
-  "step-menu": /^(leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
+  "step-menu": /^(do-step|leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
   "diagram-options": /^(views|display)$/,
   views: /^choose-view-/,
   display: /^(knowledge-menu|display-namespaces)$/,

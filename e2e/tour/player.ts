@@ -1,7 +1,6 @@
 // Plays a lesson's solve.txt in the page, as src/teaching/lessons/check/perform.ts does without one.
-import { seconds } from "../../src/core/base/time.ts"
 import type { Action } from "../../src/teaching/lessons/check/actions.ts"
-import { buttonCommand, shownCommands } from "../../src/teaching/lessons/check/shown-code.ts"
+import { buttonCommand, readingTime, shownCommands } from "../../src/teaching/lessons/check/shown-code.ts"
 import { codeIn } from "../../src/teaching/lessons/code-blocks.ts"
 import type { CodeBlock, Lesson, Prediction, Step } from "../../src/teaching/lessons/contract.ts"
 import { goalsIn, groupAt, waits } from "../../src/teaching/lessons/lesson-state.ts"
@@ -15,9 +14,6 @@ export interface Moment {
   readonly usedTerminal: boolean
   readonly usedEditor?: boolean
 }
-
-/** The least simulated time between two code blocks. */
-const readingTime = seconds(5)
 
 export class Player {
   readonly #lesson: Lesson

@@ -2,13 +2,15 @@ import { isObject, type Json } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { oneOf, text, booleanShape, integerShape } from "../../core/base/shape/scalars.ts"
 import { dictionary, list, type Shape, type Shaped } from "../../core/base/shape/shape.ts"
+import { isDoneFor } from "./done-for.ts"
 import { recapKey, type Recap } from "./recap.ts"
 import { version1StepIds, tasksAmong } from "./step-ids.ts"
 import { timeFactorShape } from "../../core/base/time-limit.ts"
 
 const name = /^[\w-]{1,60}$/
 const byPosition = <T>(shape: Shape<T>) => dictionary(shape, { name: /^\d{1,3}$/, max: 1_000 })
-const byTask = dictionary(text({ max: 100 }), { name: /^\w+:.{1,100}$/, max: 1_000 })
+const taskKeys = { name: /^\w+:.{1,100}$/, max: 1_000 }
+const byTask = dictionary(text({ max: 100 }), taskKeys)
 const wallMillis = integerShape(0, 8_640_000_000_000_000)
 const count = integerShape(0, Number.MAX_SAFE_INTEGER)
 
@@ -33,6 +35,8 @@ const lessonRecord = record({
   attempts: count,
   /** The tasks that were passed in any attempt, by step id, each with the cluster that proves it. See `earnedTasks`. */
   earned: optional(byTask),
+  /** The tasks that Orrery did for the learner, by step id, each with the latest attempt in which it did. */
+  doneFor: optional(dictionary(count, taskKeys)),
   /** The fingerprint of each task's checks, by which a renamed task is recognized. */
   checks: optional(byTask),
   /** Simulated microseconds that each run step took. */
@@ -140,9 +144,11 @@ export function readProgress(content: string): ProgressRead | { readonly error: 
   return { progress, problems, isComplete, clusters: Array.isArray(clusters) ? clusters : [] }
 }
 
-/** The ids of the tasks that are done in the current attempt. */
-const doneTasks = ({ steps = [], walk }: LessonRecord): readonly string[] =>
-  tasksAmong(steps).filter((task) => walk.past[steps.indexOf(task)] === "done")
+/** The ids of the tasks that the learner has done themselves in the current attempt. */
+function doneTasks(saved: LessonRecord): readonly string[] {
+  const { steps = [], walk } = saved
+  return tasksAmong(steps).filter((task) => walk.past[steps.indexOf(task)] === "done" && !isDoneFor(saved, task))
+}
 
 const provenIn = (cluster: string, tasks: readonly string[]): Record<string, string> =>
   Object.fromEntries(tasks.map((task) => [task, cluster]))
@@ -237,8 +243,11 @@ function withCreditOf(own: LessonRecord, other: LessonRecord): LessonRecord {
     [own, other].flatMap((each) => (task in earnedTasks(each) ? (each.earnedAt ?? 0) : []))
   const earnedAt = Math.max(0, ...tasks.map((task) => Math.min(...timesOf(task))))
   const doneAt = Math.min(own.doneAt ?? Infinity, other.doneAt ?? Infinity)
+  // The other record counts its own attempts, so none of its numbers means the current attempt of this one.
+  const doneFor = { ...Object.fromEntries(Object.keys(other.doneFor ?? {}).map((task) => [task, 0])), ...own.doneFor }
   return {
     ...own,
+    ...(Object.keys(doneFor).length > 0 && { doneFor }),
     ...(doneAt < Infinity && { doneAt }),
     ...(earnedAt > 0 && { earnedAt }),
     ...(tasks.length > 0 && { earned }),

@@ -45,6 +45,7 @@ export function withRenamedTasks(lesson: Lesson, record: LessonRecord): LessonRe
     checks,
     steps: steps.map((id) => renames.get(id) ?? id),
     earned: withKeys(earnedTasks(record), renames),
+    ...(record.doneFor && { doneFor: withKeys(record.doneFor, renames) }),
     hints: withKeys(record.hints, names),
   }
 }

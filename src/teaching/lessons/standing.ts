@@ -2,6 +2,7 @@
 import type { Outcomes } from "../../core/sim/recording.ts"
 import { assignedSeed } from "../practice/assigned.ts"
 import type { DrawnExamAssignment, ScenarioAssignment, Terms, Lesson } from "./contract.ts"
+import { isDoneFor } from "./done-for.ts"
 import { earnedTasks, type LessonRecord } from "./progress.ts"
 import { nameInId, tasksAmong } from "./step-ids.ts"
 import { goalsAt, isRequirement, waiting } from "./lesson-state.ts"
@@ -12,12 +13,16 @@ export interface Score {
   readonly passed: boolean
 }
 
-/** One point for each task that was passed in any attempt. A completed lesson stays so when a task is added to it. */
+/**
+ * One point for each task that the learner passed themselves, in any attempt. A completed lesson stays so when a task
+ * is added to it.
+ */
 export function lessonScore(record: LessonRecord): Score {
   const earned = earnedTasks(record)
   const tasks = tasksAmong(record.steps ?? [])
   const points = tasks.filter((task) => Object.hasOwn(earned, task)).length
-  if (record.doneAt !== undefined) return { points, pointsMax: points, passed: true }
+  const withheld = tasks.filter((task) => !Object.hasOwn(earned, task) && record.doneFor?.[task] !== undefined).length
+  if (record.doneAt !== undefined) return { points, pointsMax: points + withheld, passed: withheld === 0 }
   return { points, pointsMax: tasks.length, passed: points > 0 && points === tasks.length }
 }
 
@@ -29,7 +34,9 @@ export function newlyMet(
 ): Readonly<Record<string, string>> {
   const open = waiting(lesson, record.walk) ?? -1
   const met = isRequirement(lesson.steps[open]) ? goalsAt(lesson, open).filter((goal) => passed.includes(goal)) : []
-  const tasks = met.map((goal) => `check:${goal}`).filter((task) => record.earned?.[task] !== record.cluster)
+  const tasks = met
+    .map((goal) => `check:${goal}`)
+    .filter((task) => record.earned?.[task] !== record.cluster && !isDoneFor(record, task))
   return Object.fromEntries(tasks.map((task) => [task, record.cluster]))
 }
 

@@ -9,6 +9,7 @@ import type { Saved } from "../../core/sim/recording.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { rulesHash } from "./rules.ts"
 import { checkOf } from "../../teaching/lessons/renames.ts"
+import { doneForAnswer } from "../../teaching/lessons/done-for.ts"
 import { goalsIn } from "../../teaching/lessons/lesson-state.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 
@@ -55,6 +56,10 @@ export const answersTo = ({ branches }: Saved, id: string): readonly string[] =>
   branches
     .flatMap(({ inputs }) => inputs)
     .flatMap(({ body }) => (body.type === "play/answer" && body.id === id ? [body.answer] : []))
+
+/** Whether the student had a task done for them, on any branch. `ids` are the step ids that the task has had. */
+export const wasDoneFor = ({ saved }: LessonRecording, ids: readonly string[]): boolean =>
+  ids.some((id) => answersTo(saved, doneForAnswer(id).id).length > 0)
 
 export const marksOf = ({ marks = [] }: WrittenScript): readonly string[] => marks
 

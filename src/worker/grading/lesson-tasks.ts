@@ -4,7 +4,15 @@ import { goalsIn, isRequirement } from "../../teaching/lessons/lesson-state.ts"
 import { realign } from "../../teaching/lessons/realign.ts"
 import type { LessonWork } from "../protocol/class-sheet.ts"
 import type { Saved } from "../../core/sim/recording.ts"
-import { formerId, goalNames, hasOtherRules, type LessonRecording, answersTo, marksOf } from "./lesson-recordings.ts"
+import {
+  formerId,
+  goalNames,
+  hasOtherRules,
+  type LessonRecording,
+  answersTo,
+  marksOf,
+  wasDoneFor,
+} from "./lesson-recordings.ts"
 import { provenAsBegun, provenGoals, seenGoals } from "./lesson-replay.ts"
 import { clustersOf, earnedTasks, type LessonRecord } from "../../teaching/lessons/progress.ts"
 import { nameInId, tasksAmong } from "../../teaching/lessons/step-ids.ts"
@@ -16,6 +24,8 @@ export type Outcome =
   | "passed"
   /** Not claimed. */
   | "open"
+  /** Orrery did it for the student, who has not passed it in another attempt. */
+  | "doneFor"
   /** The student completed the lesson before it had this task. */
   | "excused"
   /** It passed in the student's version of the lesson, but does not in the instructor's. */
@@ -43,12 +53,30 @@ export interface Task {
 }
 
 /** Decides each task of the instructor's lesson. The record has its `steps`. */
-export function judgeTasks(
+export function judgeTasks(lesson: Lesson, work: LessonWork, recordings: readonly LessonRecording[]): readonly Task[] {
+  const claims = claimsOf(lesson, work.record, recordings)
+  const isInRecording = ({ ids }: Claim): boolean => recordings.some((each) => wasDoneFor(each, ids))
+  // The attempt in which a task was done for the student need not be handed in, if it earned nothing.
+  const isAdmitted = ({ ids }: Claim): boolean =>
+    ids.some((id) => work.record.doneFor?.[id] !== undefined) &&
+    !ids.some((id) => Object.hasOwn(earnedTasks(work.record), id))
+  const helped = claims.filter((claim) => isInRecording(claim) || isAdmitted(claim))
+  const unhelped = claims.filter((claim) => !helped.includes(claim))
+  const judged = judgeClaims(lesson, work, unhelped, recordings)
+  return claims.map((claim) => {
+    if (!helped.includes(claim)) return judged[unhelped.indexOf(claim)] as Task
+    const otherAttempts = recordings.filter((each) => !wasDoneFor(each, claim.ids))
+    const [task] = judgeClaims(lesson, work, [claim], otherAttempts) as readonly [Task]
+    return task.outcome === "passed" ? task : { ...task, outcome: "doneFor", verdict: undefined }
+  })
+}
+
+function judgeClaims(
   lesson: Lesson,
   { record, clusters, passingValues }: LessonWork,
+  claims: readonly Claim[],
   recordings: readonly LessonRecording[],
 ): readonly Task[] {
-  const claims = claimsOf(lesson, record, recordings)
   const goals = claims.flatMap(({ step, mayCount }) => (mayCount ? goalsIn(step) : []))
   const proven = provenGoals(lesson, recordings, goals)
   const asBegun = provenAsBegun(

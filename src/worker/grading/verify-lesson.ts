@@ -55,13 +55,14 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
     steps: tasks
       .filter(
         ({ step, isReached, outcome }) =>
-          step.type !== "predict" && (outcome === "passed" || (outcome === "open" && isReached)),
+          step.type !== "predict" &&
+          (outcome === "passed" || outcome === "doneFor" || (outcome === "open" && isReached)),
       )
       .map(({ name, step, ids, outcome }) => ({
         id: name,
         title: stepTitle(step) || name,
         passed: outcome === "passed",
-        tookHint: ids.some((id) => Object.hasOwn(record.hints, nameInId(id))),
+        tookHint: outcome === "doneFor" || ids.some((id) => Object.hasOwn(record.hints, nameInId(id))),
       })),
     predictions: lesson.steps.flatMap((step) =>
       step.type === "predict" && current ? predictionOutcome(lesson, walk, step, current.saved) : [],
@@ -136,6 +137,7 @@ function notesOn(
     "passed",
   )
   const unrecorded = namesOf(tasks, "unrecorded")
+  const doneFor = namesOf(tasks, "doneFor")
   return [
     ...(lesson.release === undefined ? [] : [`graded against this lesson as Orrery ${lesson.release} had it`]),
     ...namesOf(tasks, "excused").map(
@@ -150,6 +152,7 @@ function notesOn(
     ...inOwnSetup.map(
       (name) => `the task ${name} passes only with the cluster and start objects in the student's file`,
     ),
+    ...(doneFor.length > 0 ? [`no points for ${theTasks(doneFor)}, which the student asked Orrery to do`] : []),
     ...(unrecorded.length > 0 ? [`no points for ${theTasks(unrecorded)}, because the recording is missing`] : []),
   ]
 }
@@ -170,7 +173,9 @@ function earlierVersion(
   const wasPassed = ({ outcome }: Task): boolean => outcome === "passed" || outcome === "outdated"
   // The recordings say which tasks the student had. Their progress can only add to those.
   const wasOpen = ({ outcome, isNew, ids }: Task): boolean =>
-    outcome === "engineDiffers" || (outcome === "open" && (!isNew || ids.some((id) => shown.includes(id))))
+    outcome === "engineDiffers" ||
+    outcome === "doneFor" ||
+    (outcome === "open" && (!isNew || ids.some((id) => shown.includes(id))))
   const points = tasks.filter(wasPassed).length + claimed.length
   const goneUnsolved = record.doneAt === undefined ? gone.length - claimed.length : 0
   const pointsMax = points + tasks.filter(wasOpen).length + goneUnsolved

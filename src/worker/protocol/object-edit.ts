@@ -15,6 +15,8 @@ export type ObjectEditQuery =
       readonly at: readonly string[]
       readonly changes: readonly string[]
     }
+  /** The same manifest, as it would be with the fields of a lesson's `change` block set in the mapping `at`. */
+  | { readonly wants: "changed"; readonly target: string; readonly at: readonly string[]; readonly change: string }
   /** The command that makes the edit's changes to the object as it is now. */
   | { readonly wants: "command"; readonly target: string; readonly edit: ObjectEdit }
   /** The text that `kubectl edit` has opened, with the edit's changes. */

@@ -70,6 +70,9 @@ export type ScenarioInput =
 /** Ten minutes. */
 export const warmUpMax = 600_000_000 as Micros
 
+/** The start of the id with which `play/answer` records that Orrery did a lesson's task. No question's id has a slash. */
+export const doneForPrefix = "done-for/"
+
 /** The index with which `play/hint` opens the solution of a practice task. No script has that many hints. */
 export const solutionHint = 50
 

@@ -20,7 +20,7 @@ import {
 import type { Action } from "./actions.ts"
 import { directionAt, panelsAt } from "../direction.ts"
 import { isInCluster } from "./highlights.ts"
-import { buttonCommand, shownCommands, type ShownCommand } from "./shown-code.ts"
+import { taskCommands, type ShownCommand } from "./shown-code.ts"
 import { hasHappened } from "../runs.ts"
 import { panelContent } from "../panels/content.ts"
 import { writeAnswer } from "../experiment-answer.ts"
@@ -139,11 +139,8 @@ export class Learner {
     return ran
   }
 
-  /** The commands of an open step and its hints, or of the button that does its task. */
   commandsAt(position: number): readonly ShownCommand[] {
-    const [before, step] = [this.lesson.steps[position - 1], this.lesson.steps[position]]
-    const button = before ? buttonCommand(before, step, this.#valuesOf(position - 1)) : []
-    return step ? [...button, ...shownCommands(this.lesson, step, this.#valuesOf(position))] : []
+    return taskCommands(this.lesson, position, this.#walk.values)
   }
 
   /** Continues on a new branch from a mark, or from before an attack. Returns false if it has not been reached. */

@@ -11,11 +11,8 @@ import type { Action } from "./actions.ts"
 import { CheckFailure } from "./failure.ts"
 import type { Learner } from "./learner.ts"
 import type { RanCommand } from "./observer.ts"
-import type { ShownCommand } from "./shown-code.ts"
+import { readingTime, type ShownCommand } from "./shown-code.ts"
 import { ownMarks } from "../rewind.ts"
-
-/** The pause after each command that is copied from the text. */
-const readingTime = seconds(5)
 
 /** The command that the coach offers in place of one that has failed. */
 export type Coach = (cluster: HeadlessCluster, failed: RanCommand) => string | undefined

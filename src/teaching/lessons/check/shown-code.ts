@@ -1,8 +1,10 @@
 import { deployOperatorCommand, isOperatorFile } from "../../../core/base/operator-file.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { seconds } from "../../../core/base/time.ts"
 import { singleQuoted } from "../../../machine/shell/quote.ts"
 import { codeOf, commandsIn, targetOf } from "../code-blocks.ts"
-import type { Lesson, Step } from "../contract.ts"
+import type { EditedObject, Lesson, Step } from "../contract.ts"
+import type { LessonState } from "../lesson-state.ts"
 import { readChange } from "../read/edit.ts"
 import { filledIn, isManifest } from "../expressions.ts"
 
@@ -13,7 +15,21 @@ export interface ShownCommand {
   readonly host?: string | undefined
   /** The text expects the command to fail. */
   readonly fails: boolean
+  /** The text that the command saves or applies. A learner has it in the editor, and does not type the command. */
+  readonly shows?: ShownText
 }
+
+export interface ShownText {
+  readonly text: string
+  readonly file?: string | undefined
+  /** Set if the text is a change to this object. */
+  readonly edit?: EditedObject
+  /** The path of the field that matters. */
+  readonly at?: readonly string[] | undefined
+}
+
+/** The pause after each command that is copied from the text. */
+export const readingTime = seconds(5)
 
 const validationFlag = " --dry-run=server"
 
@@ -28,24 +44,39 @@ export function shownCommands(
   values: ReadonlyMap<string, string>,
 ): readonly ShownCommand[] {
   return codeOf(step).flatMap((block): readonly ShownCommand[] => {
-    const { language, text: template, host, file, expects, isChange } = block
+    const { language, text: template, host, file, expects, isChange, at } = block
     const text = filledIn(template, values)
     const fails = expects === "fails"
     if (language === "console") return commandsIn(text).map((line) => ({ line, host, fails }))
     const dryRun = expects === "example" ? validationFlag : ""
     if (isChange && step.type === "check" && step.edit) {
       const patch = singleQuoted(JSON.stringify(changePatch(step.edit.at, text)))
-      return [{ line: `kubectl patch ${targetOf(step.edit)} --type=json -p ${patch}${dryRun}`, fails }]
+      const [field = ""] = Object.keys(readChange(text))
+      const shows = { text, edit: step.edit, at: [...step.edit.at, field] }
+      return [{ line: `kubectl patch ${targetOf(step.edit)} --type=json -p ${patch}${dryRun}`, fails, shows }]
     }
+    const shows = { text: file === undefined ? text : `${text}\n`, file, at }
     if (file !== undefined && isOperatorFile(file, text))
-      return [{ line: `cat > ${file} && ${deployOperatorCommand(file)}${dryRun}`, stdin: `${text}\n`, fails }]
-    const apply = { line: `kubectl apply -f -${dryRun}`, stdin: text, fails }
+      return [{ line: `cat > ${file} && ${deployOperatorCommand(file)}${dryRun}`, stdin: `${text}\n`, fails, shows }]
+    const apply = { line: `kubectl apply -f -${dryRun}`, stdin: text, fails, shows }
     if (file === undefined) return isManifest(language, text) ? [apply] : []
-    const save = { line: `cat > ${file}`, stdin: `${text}\n`, fails: false }
+    const save = { line: `cat > ${file}`, stdin: `${text}\n`, fails: false, shows }
     return isManifest(language, text) && (expects !== undefined || !isNamedInCommand(lesson, file))
       ? [save, apply]
       : [save]
   })
+}
+
+/** The commands of an open step and its hints, or of the button that does its task. */
+export function taskCommands(
+  lesson: Pick<Lesson, "steps">,
+  position: number,
+  values: LessonState["values"],
+): readonly ShownCommand[] {
+  const valuesOf = (index: number): ReadonlyMap<string, string> => new Map(Object.entries(values[index] ?? {}))
+  const [before, step] = [lesson.steps[position - 1], lesson.steps[position]]
+  const button = before ? buttonCommand(before, step, valuesOf(position - 1)) : []
+  return step ? [...button, ...shownCommands(lesson, step, valuesOf(position))] : []
 }
 
 /** The command of a spotlight's button, if that button is how the task after it is done. */

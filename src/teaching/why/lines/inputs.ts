@@ -1,3 +1,4 @@
+import { doneForPrefix } from "../../../world/scenarios/inputs.ts"
 import { isHostInput } from "../../../core/sim/inputs.ts"
 import type { Input } from "../../../core/sim/recording.ts"
 import { hostOf, type HostId } from "../../../core/sim/types.ts"
@@ -38,6 +39,8 @@ export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (h
   if ("zone" in body) return { say: type, about: { zone: body.zone }, subject: "", tone: "learner", interesting: true }
   if (isBrowserInput(body)) return lineOfBrowser(body)
   if (isTrafficInput(body)) return lineOfTraffic(body)
+  if (body.type === "play/answer" && body.id.startsWith(doneForPrefix))
+    return { say: type, about: { context: "doneFor" }, subject: "", tone: "learner", interesting: false }
   // An input to the scenario runner is not marked interesting, because the scenario run has its own lines for its
   // steps.
   if (type.startsWith("play/")) return { say: type, about: {}, subject: "", tone: "learner", interesting: false }

@@ -35,7 +35,7 @@ export const allowSlowMotion = (isAllowed: boolean): void => void (usesSlowMotio
 export async function runLine(
   line: string,
   stdin?: string,
-  { hasToast = true } = {},
+  { hasToast = true, isFollowed = true } = {},
 ): Promise<CommandResult | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
@@ -43,7 +43,7 @@ export async function runLine(
     commands: [...commands, { id, line, stdinLines, hasToast, finished: undefined }].slice(-commandsMax),
   }))
   if (!world.getState().booted) await worldOpens()
-  const finished = await run(line, stdin, { follow: usesSlowMotion })
+  const finished = await run(line, stdin, { follow: usesSlowMotion && isFollowed })
   // A command that was refused has no effects to watch.
   if (finished?.exit && finished.stdout === "") follow(false)
   log.setState(({ commands }) => ({

@@ -3,6 +3,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import { lessonAssignment } from "../../../teaching/lessons/assignments.ts"
 import { isCompleted } from "../../../teaching/lessons/completion.ts"
 import type { Assignment, Lesson } from "../../../teaching/lessons/contract.ts"
+import { isStepDoneFor } from "../../../teaching/lessons/done-for.ts"
 import { verdictIn, isTask } from "../../../teaching/lessons/lesson-state.ts"
 import { isGuided, isUnaided } from "../../../teaching/lessons/unaided.ts"
 import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
@@ -28,7 +29,8 @@ export function Earned({ lesson, record }: Props): ReactNode {
   const { isEvictable } = usePersistence()
   useEffect(offerBackup, [isEvictable])
   const tasks = lesson.steps.flatMap((step, index) => (isTask(step) ? [index] : []))
-  const done = tasks.filter((task) => walk.past[task] === "done").length
+  const done = tasks.filter((task) => walk.past[task] === "done")
+  const doneFor = done.filter((task) => isStepDoneFor(record, task)).length
   const unaided = tasks.filter((task) => isUnaided(lesson, record, task)).length
   const questions = lesson.steps.filter((step) => step.type === "predict")
   const right = questions.filter(({ id }) => verdictIn(lesson, walk, id)?.verdict === "right").length
@@ -36,7 +38,8 @@ export function Earned({ lesson, record }: Props): ReactNode {
   const Icon = completed ? Award : Flag
   const names = competencyNames(lesson.exam ?? []).join(", ")
   const figures = [
-    { label: t("lesson>ending>tasks"), count: done, all: tasks.length },
+    { label: t("lesson>ending>tasks"), count: done.length - doneFor, all: tasks.length },
+    { label: t("lesson>ending>doneFor"), count: doneFor, all: doneFor > 0 ? tasks.length : 0 },
     { label: t("lesson>ending>unaided"), count: unaided, all: tasks.filter((task) => !isGuided(lesson, task)).length },
     { label: t("lesson>ending>predictions"), count: right, all: questions.length },
   ].filter(({ all }) => all > 0)
@@ -50,7 +53,7 @@ export function Earned({ lesson, record }: Props): ReactNode {
         {t(completed ? "lesson>ending>completed" : "lesson>ending>skimmed")}
       </h3>
       <PathProgress lesson={lesson} />
-      <dl className="flex gap-6 empty:hidden">
+      <dl className="flex flex-wrap gap-x-6 gap-y-2 empty:hidden">
         {figures.map(({ label, count, all }) => (
           <div key={label} className="flex flex-col-reverse justify-end">
             <dt className="text-small text-muted">{label}</dt>

@@ -3,6 +3,18 @@ import { createStore } from "zustand/vanilla"
 import type { Micros } from "../../../core/base/time.ts"
 import { navigation } from "../../navigation/navigate.ts"
 
+/** The step that Orrery was asked to do, until it passes. */
+export interface Doing {
+  readonly position: number
+  /**
+   * It is "interrupted" by the learner or a reload. It has "failed" if the solution ran to its end and its goal did not
+   * pass. It is "partial" if only requirements without a solution are left.
+   */
+  readonly state: "running" | "interrupted" | "failed" | "partial"
+  /** Only while it is running. */
+  readonly stop?: () => void
+}
+
 /** The lesson pane's state, apart from the learner's saved progress. */
 export interface LessonState {
   /**
@@ -21,6 +33,7 @@ export interface LessonState {
    * whether it has ended without its event.
    */
   readonly watched: { readonly step: number; readonly from: Micros; readonly isMissed: boolean } | undefined
+  readonly doing: Doing | undefined
 }
 
 export const lessonStore = createStore<LessonState>()(() => ({
@@ -29,6 +42,7 @@ export const lessonStore = createStore<LessonState>()(() => ({
   isWelcome: false,
   hasUnseenGoal: false,
   watched: undefined,
+  doing: undefined,
 }))
 
 export const useLessonStore = <T>(select: (state: LessonState) => T): T => useStore(lessonStore, select)
@@ -41,8 +55,15 @@ export const setUnseenGoal = (hasUnseenGoal: boolean): void => lessonStore.setSt
 
 export const setWatched = (watched: LessonState["watched"]): void => lessonStore.setState({ watched })
 
+export const setDoing = (doing: Doing | undefined): void => lessonStore.setState({ doing })
+
+export function stopDoing(): void {
+  lessonStore.getState().doing?.stop?.()
+  setDoing(undefined)
+}
+
 export const countRestart = (): void =>
-  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined }))
+  lessonStore.setState(({ restarts }) => ({ restarts: restarts + 1, watched: undefined, doing: undefined }))
 
 navigation.subscribe(
   ({ screen }, before) => before.screen.type === "lesson" && screen.type !== "lesson" && setWelcome(false),

@@ -1,6 +1,7 @@
 import { CircleCheck } from "lucide-react"
 import type { ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
+import { isStepDoneFor } from "../../../teaching/lessons/done-for.ts"
 import { isUnaided } from "../../../teaching/lessons/unaided.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
@@ -12,10 +13,12 @@ interface Props {
 
 export function Success({ lesson, record, tasks }: Props & { readonly tasks: readonly number[] }): ReactNode {
   const t = useText()
+  const ownWork = tasks.every((task) => isUnaided(lesson, record, task)) ? "unaided" : "done"
+  const outcome = tasks.some((task) => isStepDoneFor(record, task)) ? "doneFor" : ownWork
   return (
     <output className="appear flex items-center gap-2 font-semibold text-ready" data-testid="outcome">
       <CircleCheck size={18} aria-hidden="true" />
-      {t(tasks.every((task) => isUnaided(lesson, record, task)) ? "lesson>outcome>unaided" : "lesson>outcome>done")}
+      {t(`lesson>outcome>${outcome}`)}
     </output>
   )
 }

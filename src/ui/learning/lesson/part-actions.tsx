@@ -5,6 +5,7 @@ import type { LessonRecord } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { TaskActionsSlot, TaskMessageSlot, TaskStatusSlot } from "../../widgets/slot.tsx"
+import { DoingButton, DoingStatus, useDoing } from "./doing.tsx"
 import { NextSteps } from "./ending.tsx"
 import { IconMenu } from "../../widgets/bar-button.tsx"
 import { lazyComponent } from "../../widgets/lazy.tsx"
@@ -25,15 +26,24 @@ interface Props {
 export function PartActions({ lesson, record, isEnding, hasNextSteps, onContinue, onPrevious }: Props): ReactNode {
   const t = useText()
   const isFinished = onContinue !== undefined
+  const doing = useDoing(lesson, record)
+  // The status, the feedback and the buttons are for the learner's own work.
+  const whileDoing = !isFinished && doing?.state === "running" ? "hidden!" : ""
   return (
     <div
       className="task-band grid shrink-0 grid-cols-[minmax(0,1fr)_auto] items-end gap-x-1 gap-y-2 py-3 compact:gap-y-1 compact:py-2"
       data-task-actions
     >
-      <TaskStatusSlot.Place className="col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22 compact:text-small" />
-      <TaskMessageSlot.Place className="col-span-2 max-h-[40vh] overflow-y-auto empty:hidden compact:max-h-[20vh]" />
+      {doing && !isFinished && <DoingStatus lesson={lesson} doing={doing} />}
+      <TaskStatusSlot.Place
+        className={`col-span-2 min-h-4 text-body text-muted empty:hidden [[data-has-more]+*>&]:block pr-22 compact:text-small ${whileDoing}`}
+      />
+      <TaskMessageSlot.Place
+        className={`col-span-2 max-h-[40vh] overflow-y-auto empty:hidden compact:max-h-[20vh] ${whileDoing}`}
+      />
       <fieldset className="flex min-w-0 flex-wrap items-center gap-1.5">
-        <TaskActionsSlot.Place className="contents" />
+        <TaskActionsSlot.Place className={`contents ${whileDoing}`} />
+        {!isFinished && doing && <DoingButton lesson={lesson} doing={doing} />}
         {isFinished && (
           <Button variant="primary" onClick={onContinue} data-testid="continue">
             {t("lesson>continue")}

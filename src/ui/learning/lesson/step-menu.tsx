@@ -1,8 +1,19 @@
-import { ArrowLeft, Bookmark, Flag, Link, PenLine, RotateCcw, SkipForward, SquareTerminal, Undo2 } from "lucide-react"
+import {
+  ArrowLeft,
+  Bookmark,
+  HandHelping,
+  Flag,
+  Link,
+  PenLine,
+  RotateCcw,
+  SkipForward,
+  SquareTerminal,
+  Undo2,
+} from "lucide-react"
 import type { ReactNode } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { isRequirement, waiting } from "../../../teaching/lessons/lesson-state.ts"
-import { lessonsIn, useLibrary } from "../course/library.ts"
+import { isRequirement, waiting, waits } from "../../../teaching/lessons/lesson-state.ts"
+import { assignmentsIn, lessonsIn, useLibrary } from "../course/library.ts"
 import { linkTo } from "../course/pane-header.tsx"
 import type { LessonRecord } from "../course/progress.ts"
 import { openTerminal } from "../../cluster/engine/terminal-tabs.ts"
@@ -18,6 +29,10 @@ import { Menu, MenuSeparator, Submenu } from "../../widgets/menu.tsx"
 import { partsOf } from "../../../teaching/lessons/parts.ts"
 import { restartLesson } from "../../navigation/links.ts"
 import { restartStep, rewind, skipStep } from "./runner/step-actions.ts"
+import { startDoing } from "./doing.tsx"
+import { goalsThatAre } from "./runner/position.ts"
+import { canDoStep } from "./runner/solution.ts"
+import { packageHost } from "../../platform/package-host.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 
 interface Props extends MenuProps {
@@ -35,17 +50,32 @@ export function StepMenu({ lesson, record, isOpenTask, onPrevious, ...props }: P
   const t = useText()
   const index = isOpenTask ? waiting(lesson, record.walk) : undefined
   const step = lesson.steps[index ?? -1]
-  const item = lessonsIn(useLibrary()).findLast(({ id }) => id === lesson.id)
+  const library = useLibrary()
+  const item = lessonsIn(library).findLast(({ id }) => id === lesson.id)
+  const isGraded = assignmentsIn(library).length > 0 || packageHost !== undefined
+  const method = step?.type === "experiment" ? "ofExperiment" : isRequirement(step) ? "ofChecklist" : "ofTask"
+  // An experiment has a cluster of its own.
+  const isBuiltOn = step?.type === "check" && lesson.steps.slice((index ?? 0) + 1).some(waits)
   const link = item && linkTo(item)
   return (
     <Menu {...props} className="w-72">
       {onPrevious && <Item id="previous-step" icon={ArrowLeft} name={t("lesson>previousStep")} run={onPrevious} />}
+      {index !== undefined && canDoStep(lesson, index, record.walk.values, goalsThatAre("passed")) && (
+        <Item
+          id="do-step"
+          icon={HandHelping}
+          name={t("lesson>doStep>name")}
+          hint={`${t(`lesson>doStep>${method}`)} ${t(isGraded ? "lesson>doStep>noPoint" : "lesson>doStep>help")}`}
+          run={() => startDoing(lesson, index)}
+        />
+      )}
       {/* The next steps discuss what a run shows, so it offers Skip by itself, if its event did not happen. */}
       {index !== undefined && step?.type !== "run" && step?.type !== "read" && (
         <Item
           id="leave-out"
           icon={SkipForward}
           name={t(isRequirement(step) ? "lesson>checklist>skip" : "lesson>skip")}
+          {...(isBuiltOn && { hint: t("lesson>skipWarning") })}
           run={() => skipStep(lesson, index)}
         />
       )}

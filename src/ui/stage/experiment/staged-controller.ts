@@ -1,5 +1,6 @@
 import { meetsGoals, runKey, textFingerprint, type ExperimentSource } from "../../../worker/protocol/experiment.ts"
 import { tabStorage } from "../../platform/storage.ts"
+import { waitUntil } from "../../platform/wait-until.ts"
 import type { StagedExperiment } from "../../view-state/staged-experiment.ts"
 import type { ExperimentState } from "./experiment-state.ts"
 import { ExperimentController, type ExperimentServices } from "./experiment-store.ts"
@@ -31,6 +32,17 @@ export function controllerOf(
 
 export const chosenValues = ({ source }: StagedExperiment): ExperimentState["values"] =>
   controllers.get(source)?.controller.store.getState().values ?? {}
+
+/** Moves the controls of the figure that shows this experiment. */
+export function chooseValues(source: ExperimentSource, values: ExperimentState["values"]): void {
+  const controller = controllers.get(source)?.controller
+  if (!controller) return
+  // Until the experiment has been read, it accepts no values.
+  void waitUntil([controller.store], () => controller.store.getState().experiment !== undefined).then(() => {
+    controller.reset()
+    for (const [name, value] of Object.entries(values)) controller.choose(name, value)
+  })
+}
 
 /** Only the run of the chosen values counts, although others are simulated too. */
 export function solvingValues({ values, runs }: ExperimentState): ExperimentState["values"] | undefined {

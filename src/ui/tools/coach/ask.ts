@@ -52,7 +52,8 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   const edited = activeDraft.getState().store.getState()
   const { path, text, task, at, applied, isInCluster } = edited
   // An object's editor sends a patch, in which the coach would not recognize this text.
-  const wasSent = isInCluster || (at !== undefined && applied?.text === text)
+  const isPatch = at !== undefined || (applied?.finished.line.startsWith("kubectl patch ") ?? false)
+  const wasSent = isInCluster || (isPatch && applied?.text === text)
   const hasManifest = !task && !wasSent && isManifest(edited) && !isPlaceholder(text) && text.length < manifestMax
   const editor = hasManifest ? { path, text } : undefined
   const { advice, isAttempt = false } =

@@ -48,6 +48,12 @@ export async function applyDraft(store = draft, send = applyText): Promise<void>
   await validate(store).finally(() => endApply(store))
 }
 
+/** Shows the result of a command that applied the Editor pane's text without its Apply button. */
+export function showAsApplied(finished: CommandResult): void {
+  showApplied({ text: draft.getState().text, finished, isListed: false }, draft)
+  world.subscribe(forgetApplied)
+}
+
 /** The list of problems has an error for every refused document, and what validation has found before. */
 function listsErrorOf({ documents, stderr }: CommandResult, state: Draft): boolean {
   if (isManifest(state) && documents.some(({ status }) => status !== null)) return true

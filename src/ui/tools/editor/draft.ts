@@ -139,6 +139,9 @@ export function setDraftText(text: string, store = draft): void {
   store.setState({ text, refused: undefined, checked: undefined, ...(!task && buffer) })
 }
 
+/** Tints a field in the Editor pane, and scrolls to it. */
+export const setDraftField = (at: Draft["at"]): void => draft.setState({ at })
+
 export const setDraftInCluster = (isInCluster: boolean, store: DraftStore): void => store.setState({ isInCluster })
 
 /** State to merge into the draft to clear the validation and Apply results of the previous text. */

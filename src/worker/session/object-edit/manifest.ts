@@ -32,6 +32,15 @@ export function manifestOf(live: JsonObject, at: readonly string[], changes: rea
   return manifest.toString({ ...manifestStyle, nullStr: "" })
 }
 
+/** The manifest after a change to the mapping `at`. Each field of the change replaces the object's, and null removes it. */
+export function changedManifest(live: JsonObject, at: readonly string[], change: JsonObject): string {
+  const object = new Document(live, { aliasDuplicateObjects: false })
+  for (const [name, value] of Object.entries(change))
+    if (value !== null) object.setIn([...at, name], value)
+    else if (object.hasIn([...at, name])) object.deleteIn([...at, name])
+  return manifestOf(object.toJSON() as JsonObject, at, [change])
+}
+
 /** Puts back the fields of `live` that `named` has. */
 function withNamed(shown: Json, live: Json, named: Json): Json {
   const restored = (key: string, value: Json | undefined): Json | undefined => {

@@ -21,6 +21,13 @@ function apply(text: string, earlier = [show()], target = web): string {
   return answer.problem ?? laptop.exec(answer.text ?? "")
 }
 
+test("shows an object as a lesson's change would leave it", () => {
+  const at = ["spec", "template", "spec", "containers", "0"]
+  const { text } = ask({ wants: "changed", target: web, at, change: "image: nginx:1.28\nports: null\nargs: [a]" })
+  expect(text).toMatch(/- name: nginx\n +image: nginx:1.28\n +args:\n +- a\n$/)
+  expect(show()).toContain("nginx:1.27")
+})
+
 test("shows an object as a person would write it", () => {
   expect(show()).toMatchInlineSnapshot(`
     "apiVersion: apps/v1

@@ -11,7 +11,7 @@ import { resourcesIn } from "../../../world/cluster/served.ts"
 import type { ObjectEdit, ObjectEditAnswer, ObjectEditQuery } from "../../protocol/object-edit.ts"
 import { checkText } from "../check-manifest.ts"
 import { peekAt } from "../read-only-command.ts"
-import { manifestOf } from "./manifest.ts"
+import { changedManifest, manifestOf } from "./manifest.ts"
 import { withChanges } from "./merge.ts"
 
 export function answerObjectEdit(kernel: Kernel, query: ObjectEditQuery): ObjectEditAnswer {
@@ -19,6 +19,7 @@ export function answerObjectEdit(kernel: Kernel, query: ObjectEditQuery): Object
   const live = parseJson(peekAt(kernel, `kubectl get ${query.target} -o json`).text)
   if (!isObject(live)) return {}
   if (query.wants === "manifest") return { text: manifestOf(live, query.at, query.changes.flatMap(objectsIn)) }
+  if (query.wants === "changed") return { text: changedManifest(live, query.at, objectsIn(query.change)[0] ?? {}) }
   const edited = readEdited(kernel, query.edit.text, live)
   if (typeof edited === "string") return { problem: edited }
   const patch = diffMerge(live, withChanges(live, query.edit.earlier.flatMap(objectsIn), edited))

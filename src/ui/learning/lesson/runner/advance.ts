@@ -1,5 +1,6 @@
 // Moves a lesson on to its next step, and to its end.
 import { isCompleted } from "../../../../teaching/lessons/completion.ts"
+import { isStepDoneFor } from "../../../../teaching/lessons/done-for.ts"
 import {
   finishStep,
   goalsAt,
@@ -169,8 +170,10 @@ function finish(lesson: Lesson): void {
     const asked = lesson.review?.length ? [wholeLesson] : predictions
     addRecaps(asked.map((id) => firstRecap(lesson.id, id, now)))
   }
-  const tasks = lesson.steps.flatMap((step, i) => (isTask(step) ? [walk.past[i]] : []))
-  const points = tasks.filter((outcome) => outcome === "done").length
+  const tasks = lesson.steps.flatMap((step, i) => (isTask(step) ? [i] : []))
+  const points = tasks.filter(
+    (task) => walk.past[task] === "done" && !isStepDoneFor(lessonRecordOf(lesson), task),
+  ).length
   const passed = points === tasks.length
   if (passed) emitHostEvent({ type: "passed", lesson: lesson.id })
   emitHostEvent({ type: "finished", lesson: lesson.id, passed, points, pointsMax: tasks.length })

@@ -1,5 +1,6 @@
 // Keeps the open lesson in step with its cluster, whichever pane is shown.
 import { millis, seconds } from "../../../../core/base/time.ts"
+import { doneForAnswer, tasksDoneFor } from "../../../../teaching/lessons/done-for.ts"
 import { goalsIn, resume } from "../../../../teaching/lessons/lesson-state.ts"
 import { scriptId } from "../../../../teaching/lessons/versions.ts"
 import { progressStore, setLessonRecord } from "../../course/progress.ts"
@@ -85,6 +86,8 @@ function restoreMarks(lesson: Lesson, scenarioRun: ScenarioRunView): void {
     if (step.type === "mark" && !known.has(step.id)) sendToScenario({ type: "play/mark", name: step.id })
   for (const [id, answer] of unrecordedAnswers(lesson.steps, lessonRecordOf(lesson).walk.guesses, scenarioRun.answers))
     sendToScenario({ type: "play/answer", id, answer })
+  for (const recorded of tasksDoneFor(lessonRecordOf(lesson)).map(doneForAnswer))
+    if (!Object.hasOwn(scenarioRun.answers, recorded.id)) sendToScenario({ type: "play/answer", ...recorded })
   const [walk, effects] = resume(lesson, lessonRecordOf(lesson).walk)
   if (effects.length > 0 || walk.open > lessonRecordOf(lesson).walk.open) void advance(lesson, [walk, effects])
 }

@@ -19,6 +19,9 @@ export const isTimed = (step: Step | undefined): boolean =>
   step?.type === "check" &&
   world.getState().scenarioRun?.goals.find(({ name }) => name === step.goal)?.within !== undefined
 
+export const goalsThatAre = (expected: "passed" | "failed"): readonly string[] =>
+  world.getState().scenarioRun?.goals.flatMap(({ name, state }) => (state === expected ? [name] : [])) ?? []
+
 /** Whether the learner still looks at the outcome of an earlier part. */
 export function isAtOutcome(lesson: Lesson): boolean {
   const [parts, { walk }] = [partsOf(lesson), lessonRecordOf(lesson)]

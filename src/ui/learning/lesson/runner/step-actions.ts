@@ -11,9 +11,9 @@ import { keepOpenFiles } from "../../../tools/editor/files/actions.ts"
 import { fork, pace, runTo, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
-import { countRestart, setWatched } from "../lesson-store.ts"
+import { countRestart, setWatched, stopDoing } from "../lesson-store.ts"
 import { advance, resendAnswers } from "./advance.ts"
-import { currentStep, isTimed, lessonRecordOf, isHere } from "./position.ts"
+import { currentStep, goalsThatAre, isTimed, lessonRecordOf, isHere } from "./position.ts"
 import type { Attack, Lesson } from "../../../../teaching/lessons/contract.ts"
 import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
 import type { SettingValues } from "../../../../worker/protocol/experiment.ts"
@@ -57,8 +57,8 @@ export function finishReading(lesson: Lesson, step: number): void {
 /** Skips a step. */
 export function skipStep(lesson: Lesson, step: number): void {
   setWatched(undefined)
-  const passed = world.getState().scenarioRun?.goals.flatMap(({ name, state }) => (state === "passed" ? [name] : []))
-  void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "skipped", passed))
+  stopDoing()
+  void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "skipped", goalsThatAre("passed")))
 }
 
 export function takeHint(lesson: Lesson, goal: string): void {

@@ -1,0 +1,7 @@
+// @slow
+import { expect, test } from "vitest"
+import { builtinLesson, coreLessons, doEveryStep } from "./do-steps.ts"
+
+test.each(coreLessons)("having every step done finishes %s", (folder) => {
+  expect(doEveryStep(builtinLesson(folder))).toBe("")
+})
