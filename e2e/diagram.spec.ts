@@ -56,13 +56,19 @@ test("the Cluster view names each fault without scrolling on a small laptop @lon
   await page.setViewportSize({ width: 1366, height: 700 })
   const cluster = await EngineDriver.open(page)
   const facts = {
-    rollout: ["Deployment web", "Rolling out", /old · rev 1\s+nginx:1.27\s+2\/2/, /new · rev 2\s+nginx:1.28\s+1\/2/],
-    wrongSelector: ["Selector app=webapp matches no Pods. Pods have app=web", /\b0% success/],
+    rollout: ["Deployment web", "Rolling out", /old · rev 1\s+1.27\s+2\/2/, /new · rev 2\s+1.28\s+1\/2/],
+    wrongSelector: ["Selector app=webapp matches no Pods. Pods have app=web", /\b0 served/],
     missingConfigMap: ['ConfigMap "settings" not found', "No ready endpoints"],
-    pendingForCpu: ["No node fits", "3 Insufficient cpu", "3/4 ready", "requests cpu 3"],
+    pendingForCpu: ["No node fits", "3 Insufficient cpu", /4 wanted, 3 ready|3\/4 ready/, "requests cpu 3"],
     sidecar: ["sidecar log-shipper"],
-    lostQuorum: ["etcd has lost quorum: 1 of 3 members available, 2 needed", "100% success"],
-    deadNode: [/node-2\s+(zone-b\s+)?Unknown/, "machine off", "Eviction at", "2/3 ready", "2 endpoints"],
+    lostQuorum: ["etcd has lost quorum: 1 of 3 members available, 2 needed", /\b0 lost/],
+    deadNode: [
+      /node-2\s+(zone-b\s+)?Unknown/,
+      "machine off",
+      "Eviction at",
+      /3 wanted, 2 ready|2\/3 ready/,
+      "2 endpoints",
+    ],
   }
   for (const [index, name] of (Object.keys(facts) as (keyof typeof facts)[]).entries())
     await test.step(name, async () => {
@@ -73,7 +79,7 @@ test("the Cluster view names each fault without scrolling on a small laptop @lon
       await expectRenderedAsLaidOut(page)
     })
   await expect(page.locator('[data-from="users"][data-to="services/default/web"]')).toHaveCount(1)
-  await expect(page.locator('[data-from="services/default/web"][data-requests="succeeding"]')).toHaveCount(2)
+  await expect(page.locator('[data-from="services/default/web"][data-state="active"]')).toHaveCount(2)
   await expect(page.locator('[data-from="services/default/web"][data-state="inactive"]')).toHaveCount(1)
 })
 

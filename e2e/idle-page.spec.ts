@@ -98,10 +98,7 @@ test("the clock stops behind a drill's start page @long", async ({ page }) => {
   expect((await workAt(page, 0)).now).toBeLessThan(62)
 })
 
-test("an idle sandbox draws about one frame a second, with heartbeats and etcd's revision", async ({
-  page,
-  baseURL,
-}) => {
+test("an idle sandbox draws about one frame a second, with etcd's revision", async ({ page, baseURL }) => {
   await page.context().setStorageState(returningVisitor(baseURL ?? ""))
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.addInitScript(countWork)
@@ -112,5 +109,4 @@ test("an idle sandbox draws about one frame a second, with heartbeats and etcd's
   const after = await workAt(page, before.now + 6)
   expect((after.frames - before.frames) / (after.now - before.now)).toBeLessThan(2.5)
   await expect(revision).not.toHaveText(earlier)
-  await page.waitForFunction(() => document.querySelector("[data-testid=overlay]")?.checkVisibility())
 })

@@ -20,7 +20,7 @@ test("a Killercoda lab opens from its URL, says why a check fails, and is comple
   await page.getByText("Solution", { exact: true }).click()
   await page.getByRole("button", { name: "Run", exact: true }).click()
   await expect(page.locator(".xterm-rows:visible")).toContainText("root@controlplane:~# k scale")
-  await expect(page.getByText("3/3 ready").first()).toBeVisible()
+  await expect(page.getByText(/3 wanted, 3 ready|3\/3 ready/).first()).toBeVisible()
   await page.getByTestId("check").click()
   await page.getByTestId("continue").click()
   await expect(page.getByTestId("earned")).toContainText("Lesson completed")

@@ -51,13 +51,13 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
   const hash = await historyHash(page)
   await page.reload()
   await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
-  await expect(page.getByText("3/3 ready").first()).toBeVisible()
+  await expect(page.getByText(/3 wanted, 3 ready|3\/3 ready/).first()).toBeVisible()
   expect(await historyHash(page)).toBe(hash)
 
   // Another tab gets its own cluster.
   const other = await context.newPage()
   await EngineDriver.open(other)
-  await expect(other.getByText("3/3 ready")).toHaveCount(0)
+  await expect(other.getByText(/3 wanted, 3 ready|3\/3 ready/)).toHaveCount(0)
   await other.close()
 
   await clickControl(page, "fresh-cluster")
@@ -150,7 +150,7 @@ test("a hung engine restarts from the last save, with a notice @long", async ({ 
   await expect(page.getByTestId("keep-notice")).toContainText("restarted from its last save")
   await expect(page.locator("html")).toHaveAttribute("data-reopened", "true")
   await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
-  await expect(page.getByText("3/3 ready").first()).toBeVisible()
+  await expect(page.getByText(/3 wanted, 3 ready|3\/3 ready/).first()).toBeVisible()
   await savePicture(page, "hung-engine")
   await expectToPlay(page)
 })

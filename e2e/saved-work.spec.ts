@@ -140,7 +140,7 @@ test("a browser that may evict data offers a backup, which another browser adds 
     .getByTestId("kept")
     .filter({ hasText: /Sandbox: .*\d{4}.*actions: 1/ })
     .click()
-  await expect(other.getByText("3/3 ready").first()).toBeVisible()
+  await expect(other.getByText(/3 wanted, 3 ready|3\/3 ready/).first()).toBeVisible()
   await other.close()
 })
 

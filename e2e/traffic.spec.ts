@@ -9,7 +9,6 @@ import {
   expectAccessible,
   expectNoHorizontalOverflow,
   openMockEngine,
-  openSubmenuByKeyboard,
   savePicture,
   showTool,
   waitForStableRendering,
@@ -66,9 +65,6 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await expect(path).toContainText("Request failed: timed out after 2.0 s")
   await tabAndPress(page, "path-choice", "ArrowUp")
   await expect(path).toContainText("HTTP 200 after 11 ms")
-  await openSubmenuByKeyboard(page, "main-menu", "tools-menu")
-  await focusAndPress(page.getByTestId("menu-outline"), "Enter")
-  await expect(page.getByTestId("outline").getByText(/^users: .*10 req\/s[.,] 100% success/)).toBeVisible()
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
   await tabAndPress(page, "traffic-stop", "Enter")
   await expect(page.getByTestId("traffic-again")).toBeVisible()
@@ -112,18 +108,18 @@ test("a crash is drawn on one time axis, and leads the list of changes", async (
   await expect(page.getByTestId("what-if-run")).toBeVisible()
 })
 
-test("the Users card says when requests fail at the DNS lookup", async ({ page }) => {
+test("the visitors' card says when requests fail at the DNS lookup", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   const users = diagramItem(page, "users")
   await applyFirstExample(cluster)
   await cluster.sendTraffic("nginx", 5)
-  await expect(users).toHaveAccessibleName(/100% success\.$/)
+  await expect(users).toHaveAccessibleName(/5 req\/s\. None is lost\.$/)
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=0", 60)
-  await expect(users).toHaveAccessibleName(/ 0% success\. DNS failure\.$/)
+  await expect(users).toHaveAccessibleName(/Most are being lost\. DNS failure\.$/)
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=2", 60)
-  await expect(users).toHaveAccessibleName(/100% success\. \d+ failed earlier\.$/)
+  await expect(users).toHaveAccessibleName(/Some were lost earlier\.$/)
   await cluster.run("kubectl delete service nginx", 60)
-  await expect(users).toHaveAccessibleName(/ 0% success\. DNS failure\.$/)
+  await expect(users).toHaveAccessibleName(/Most are being lost\. DNS failure\.$/)
 })
 
 test("the traffic pane says how an outage without endpoints ended, and that a stopped flow has no results", async ({

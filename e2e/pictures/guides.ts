@@ -129,7 +129,10 @@ async function newLesson(setup: Setup): Promise<void> {
   const terminal = new Terminal(page)
   await terminal.focus()
   await terminal.run("kubectl scale deployment web --replicas=3")
-  await page.getByText("3/3 ready").first().waitFor()
+  await page
+    .getByText(/3 wanted, 3 ready|3\/3 ready/)
+    .first()
+    .waitFor()
   await clickInStep(page, "check")
   await page.getByText("3 of 4 Pods are ready.").first().waitFor()
   await saveAndClose(page, "new-lesson")

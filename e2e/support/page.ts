@@ -46,7 +46,11 @@ export async function waitForStableRendering(page: Page): Promise<void> {
   await page.evaluate(async () => {
     const readCanvas = (): string | undefined =>
       document.querySelector<HTMLCanvasElement>("[data-testid=overlay]")?.toDataURL()
-    const isAnimating = (): boolean => document.getAnimations().some(({ playState }) => playState === "running")
+    // Requests travel for as long as there is traffic.
+    const isRequest = ({ effect }: Animation): boolean =>
+      effect instanceof KeyframeEffect && effect.target?.matches(".request-dot") === true
+    const isAnimating = (): boolean =>
+      document.getAnimations().some((animation) => animation.playState === "running" && !isRequest(animation))
     await document.fonts.ready
     let previous: string | undefined
     for (let current = readCanvas(); current !== previous || isAnimating(); current = readCanvas()) {
@@ -238,5 +242,5 @@ export async function applyFirstExample(cluster: EngineDriver): Promise<void> {
   // The hint disappears once the engine has received the command.
   await expect(page.getByTestId("hint")).toBeHidden()
   await cluster.advance(30)
-  await expect(page.getByText("3/3 ready").first()).toBeVisible()
+  await expect(page.getByText(/3 wanted, 3 ready|3\/3 ready/).first()).toBeVisible()
 }

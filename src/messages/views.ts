@@ -358,6 +358,12 @@ export const views = {
     rate: "{{rate}} req/s",
     stopped: "stopped",
     none: "none yet",
+    state: {
+      none: "None is lost",
+      earlier: "Some were lost earlier",
+      some: "Some are being lost",
+      most: "Most are being lost",
+    },
   },
   entrance: {
     tunnel: "localhost:{{port}}",

@@ -18,6 +18,10 @@ export interface Source {
   readonly target: string
   /** Requests per second. Only users have a rate, and it is 0 once they have stopped. */
   readonly rate?: number
+  /** How many of its latest requests were lost. "earlier": none of those, but some before. */
+  readonly lost: "none" | "earlier" | "some" | "most"
+  /** Set if some of them ended at the DNS lookup. */
+  readonly hasFailedLookups?: true
   /**
    * The stops at which its requests enter, stage by stage. A request passes one stop of each stage. From the last stage
    * on, the graph's edges lead to the Pods. Empty if nothing has the address.

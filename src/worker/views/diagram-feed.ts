@@ -212,7 +212,7 @@ export class DiagramFeed {
       return {}
     }
     const shows: VisitOptions["shows"] = only ? "outcomes" : withoutJourneys ? "ways" : "journeys"
-    return this.#visits.take(this.#history.local.kernel, this.#objects, { shows, withCalls: !withoutCauses, speed })
+    return this.#visits.take(this.#history.local.kernel, this.#objects, { shows, withCauses: !withoutCauses, speed })
   }
 
   /** Prometheus is asked once in each `period`. */

@@ -52,7 +52,7 @@ export class OtherBranch {
       objects.replaceAll(stored.changes)
       copy.revision = stored.revision
     }
-    const { visits, tallies } = new VisitFeed().take(kernel, objects, { shows: "ways", withCalls: false, speed: 0 })
+    const { visits, tallies } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
     return {
       branch,
       now,

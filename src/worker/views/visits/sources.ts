@@ -1,9 +1,11 @@
 // The simulated users, the Browser pane and the terminal, as senders of requests.
 import type { BrowserState } from "../../../commands/browser/browser.ts"
+import { hasFailed } from "../../../commands/browser/contract.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { parseUrl } from "../../../machine/terminal/network/http.ts"
+import { bucketsOf } from "../../../world/traffic/buckets.ts"
 import type { FlowState } from "../../../world/traffic/types.ts"
 import { clientOf } from "../../observers/traffic-view.ts"
 import type { Source, Tally } from "../../protocol/visits.ts"
@@ -22,6 +24,7 @@ export interface Sending extends Omit<Source, "way"> {
 export interface TerminalRequests {
   readonly destination: Destination
   readonly tally: Tally
+  readonly hasFailed: boolean
   readonly lastSentAt: Micros
 }
 
@@ -35,9 +38,30 @@ export interface Surroundings {
 const groupsMax = 4
 /** A source that has been quiet for this long gives way to the others. */
 const quietSpan = seconds(20)
+const recentSpan = seconds(8)
 
 const targetText = ({ host, port }: Pick<Destination, "host" | "port">): string =>
   port === 80 || port === 443 ? host : `${host}:${port}`
+
+function lostOf(recent: Tally, all: Tally): Source["lost"] {
+  if (recent.lost === 0) return all.lost > 0 ? "earlier" : "none"
+  return recent.lost > recent.served ? "most" : "some"
+}
+
+const lostOfLatest = (isLost: boolean, all: Tally): Source["lost"] => lostOf({ served: 0, lost: Number(isLost) }, all)
+
+const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
+
+/** The outcomes of the last seconds. The span moves once a second, so that the result does not flicker. */
+function recentOutcomes(flows: readonly FlowState[], now: Micros): Tally & { readonly unresolved: number } {
+  const buckets = flows.flatMap(({ history }) => bucketsOf(history, now - (now % seconds(1)) - recentSpan))
+  const rejected = total(buckets.map(({ ok }) => ok["4xx"] ?? 0))
+  return {
+    served: total(buckets.flatMap(({ ok }) => Object.values(ok))) - rejected,
+    lost: total(buckets.flatMap(({ errors }) => Object.values(errors))) + rejected,
+    unresolved: total(buckets.map(({ errors }) => errors["dns"] ?? 0)),
+  }
+}
 
 function wayOfFlow({ book: bookOf, unhealthy }: Surroundings, { target }: FlowState): Way {
   const book = bookOf()
@@ -62,25 +86,29 @@ const lastSentAtOf = (now: Micros, { stopped, dueAt }: FlowState): number => (st
 function usersIn(surroundings: Surroundings): readonly Sending[] {
   const { now } = surroundings.kernel
   const all = Object.values(clientOf(surroundings.kernel)?.flows ?? {})
-  const latest = Math.max(...all.map((flow) => lastSentAtOf(now, flow)))
-  const recent = all.filter((flow) => latest - lastSentAtOf(now, flow) < quietSpan)
+  const lastSentAt = Math.max(...all.map((flow) => lastSentAtOf(now, flow)))
+  const recent = all.filter((flow) => lastSentAt - lastSentAtOf(now, flow) < quietSpan)
   const groups = [...groupBy(recent, ({ spec }) => spec.target).values()]
   const merged =
     groups.length > groupsMax ? [...groups.slice(0, groupsMax - 1), groups.slice(groupsMax - 1).flat()] : groups
   return merged.flatMap((flows, index): Sending | [] => {
     const [first] = flows
     if (!first) return []
-    const sum = (amount: (flow: FlowState) => number): number => flows.reduce((total, each) => total + amount(each), 0)
+    const sum = (amount: (flow: FlowState) => number): number => total(flows.map(amount))
+    const tally = {
+      served: sum(({ answered, rejected }) => answered - rejected),
+      lost: sum(({ failed, rejected }) => failed + rejected),
+    }
+    const latest = recentOutcomes(flows, now)
     return {
       id: index === 0 ? "users" : `users:${first.spec.id}`,
       type: "users",
       target: [...new Set(flows.map(({ spec }) => spec.entrance?.host || spec.target))].join(", "),
       rate: sum(({ stopped, spec }) => (stopped ? 0 : spec.rate)),
       way: wayOfFlow(surroundings, first),
-      tally: {
-        served: sum(({ answered, rejected }) => answered - rejected),
-        lost: sum(({ failed, rejected }) => failed + rejected),
-      },
+      tally,
+      lost: lostOf(latest, tally),
+      ...(latest.unresolved > 0 && { hasFailedLookups: true }),
       flows: flows.map(({ spec }) => spec.id),
       lastSentAt: Math.max(...flows.map((flow) => lastSentAtOf(now, flow))),
     }
@@ -98,6 +126,7 @@ function browserIn({ kernel, book, unhealthy }: Surroundings): Sending | undefin
     target: targetText(url),
     way: wayTo(book(), { addresses: [page.address], port: url.port, host: url.host }, unhealthy),
     tally: state.tally,
+    lost: lostOfLatest(hasFailed(page.visit), state.tally),
     flows: [],
     lastSentAt: autoRefresh ? kernel.now : page.visit.at,
   }
@@ -109,6 +138,7 @@ const terminalSource = ({ book, unhealthy }: Surroundings, requests: TerminalReq
   target: targetText(requests.destination),
   way: wayTo(book(), requests.destination, unhealthy),
   tally: requests.tally,
+  lost: lostOfLatest(requests.hasFailed, requests.tally),
   flows: [],
   lastSentAt: requests.lastSentAt,
 })

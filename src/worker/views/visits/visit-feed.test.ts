@@ -40,7 +40,7 @@ function watched(options: Partial<VisitOptions> = {}) {
   const journeys = new Map<number, Journey>()
   const take = (): VisitUpdate => {
     objects.replaceAll(etcdSnapshot(cluster.kernel)?.changes ?? [])
-    const update = feed.take(cluster.kernel, objects, { shows: "journeys", withCalls: true, speed: 1, ...options })
+    const update = feed.take(cluster.kernel, objects, { shows: "journeys", withCauses: true, speed: 1, ...options })
     for (const journey of update.journeys) journeys.set(journey.id, journey)
     return update
   }

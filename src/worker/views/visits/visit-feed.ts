@@ -16,7 +16,8 @@ import { unhealthyNodesIn } from "./ways.ts"
 export interface VisitOptions {
   /** "outcomes": only what the senders see. "ways": also what the API's objects imply. "journeys": where each went. */
   readonly shows: "outcomes" | "ways" | "journeys"
-  readonly withCalls: boolean
+  /** Whether to tell of calls between Pods, and of failed DNS lookups. */
+  readonly withCauses: boolean
   /** Simulated seconds per second, or 0 during a skip. */
   readonly speed: number
 }
@@ -38,12 +39,12 @@ export class VisitFeed {
   #waiting = new Map<number, string>()
   #losses = new RecentLosses()
 
-  take(kernel: Kernel, objects: ObjectTracker, { shows, withCalls, speed }: VisitOptions): VisitUpdate {
+  take(kernel: Kernel, objects: ObjectTracker, { shows, withCauses, speed }: VisitOptions): VisitUpdate {
     this.#follow(kernel, shows === "journeys")
     this.#log.speed = speed || skipSpeed
     let known: AddressBook | undefined
     const book = (): AddressBook => (known ??= new AddressBook(kernel, this.#indexOf(objects)))
-    const requests = this.#log.take(kernel.now).filter(({ sender }) => withCalls || sender.type !== "pod")
+    const requests = this.#log.take(kernel.now).filter(({ sender }) => withCauses || sender.type !== "pod")
     for (const request of requests) if (request.sender.type === "terminal") this.#countCommand(request)
     const unhealthy = shows === "journeys" ? unhealthyNodesIn(kernel) : () => []
     const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
@@ -53,11 +54,13 @@ export class VisitFeed {
     const showsWays = shows !== "outcomes"
     return {
       visits: {
-        sources: sources.map(({ id, type, target, rate, way }) => ({
+        sources: sources.map(({ id, type, target, rate, way, lost, hasFailedLookups }) => ({
           id,
           type,
           target,
           ...(rate !== undefined && { rate }),
+          lost,
+          ...(withCauses && hasFailedLookups && { hasFailedLookups }),
           way: showsWays ? way.stages : [],
         })),
         entrances: showsWays ? entrancesOf(sources, book()) : [],
@@ -104,6 +107,7 @@ export class VisitFeed {
     this.#terminal = {
       destination: { addresses: [to.address], port: to.port, host },
       tally: { served: served + Number(outcome === "served"), lost: lost + Number(outcome === "lost") },
+      hasFailed: outcome === "lost",
       lastSentAt: sentAt,
     }
   }

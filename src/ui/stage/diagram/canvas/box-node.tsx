@@ -65,7 +65,7 @@ const frames: Readonly<Record<Frame, string>> = {
   quiet: "diagram-card p-0 bg-surface",
   group: "diagram-group",
   tray: "rounded-[10px] border border-dashed border-line-strong",
-  pill: "rounded-[20px] border border-line-strong bg-raised",
+  pill: "diagram-pill",
   port: "rounded-card border border-line-strong bg-raised",
   pod: "rounded-2xl border-2 border-identity",
 }

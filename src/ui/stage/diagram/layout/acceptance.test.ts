@@ -113,7 +113,7 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const nodes = new Map(objects.nodeViews().map((node) => [node.name, node]))
   const appearances = appearancesOf(t, graph)
   const detail = viewPodDetail(objects, undefined, hidden, {})
-  const { visits } = new VisitFeed().take(kernel, objects, { shows: "ways", withCalls: false, speed: 0 })
+  const { visits } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
   const common = { appearances, visits, named: [] }
   return {
     cluster: clusterSubject({ ...common, hosts, nodes, graph, etcd }),

@@ -40,7 +40,7 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
   const isScore = hasGroups && sheet.isPicked("users") && density.level < level.dense
   const countSize = isScore ? scoreSize : size
   const cardOf = (source: Source): Card => {
-    const { id, type, target, rate } = source
+    const { id, type, target, rate, lost, hasFailedLookups } = source
     const name = t(`views>source>${type}`)
     const pace = rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
     const title = row(
@@ -58,9 +58,15 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
     return {
       id,
       frame: "pill",
+      marks: lost === "most" && isCounted(source) ? ["alert"] : [],
       isCentred: true,
       selects: id === "users" ? undefined : type === "users" ? "users" : "laptop",
-      description: sentences(t("views>source>spoken", { name, target }), pace),
+      description: sentences(
+        t("views>source>spoken", { name, target }),
+        pace,
+        t(`views>source>state>${lost}`),
+        hasFailedLookups && t("traffic>kind>dns"),
+      ),
       rows: [
         ...(fitsOneLine ? [[...title, ...counts]] : [title, counts]),
         row(type === "users" && machine && machineFault(sheet, machine)),
