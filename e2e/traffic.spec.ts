@@ -9,6 +9,7 @@ import {
   expectAccessible,
   expectNoHorizontalOverflow,
   openMockEngine,
+  openSubmenuByKeyboard,
   savePicture,
   showTool,
   waitForStableRendering,

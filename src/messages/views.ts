@@ -375,7 +375,13 @@ export const views = {
     port: "Port {{port}} of {{node}}, for Service {{service}}.",
     ports: "Port {{port}} on every node",
   },
-  loss: { refused: "refused", silence: "no answer", error: "error", unresolved: "name not found" },
+  loss: {
+    refused: "refused",
+    silence: "no answer",
+    error: "error",
+    unresolved: "name not found",
+    named: "{{name}}: name not found",
+  },
   slots: {
     wanted: "{{number}} wanted",
     ready: "{{number}} ready",

@@ -91,6 +91,8 @@ export interface PacketTap extends Tap {
   decapsulated(context: Context, flow: number, result: Decapsulation): void
   sentLocally(context: Context, request: { readonly binding: string; readonly tag: string }): void
   proxied(context: Context, decision: ProxyDecision): void
+  /** A program at the address `source` has found no address for a name. */
+  unresolved(context: Context, source: string, name: string): void
   concluded(context: Context, flow: string, number: number, verdict: Verdict): void
 }
 

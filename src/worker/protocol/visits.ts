@@ -77,6 +77,8 @@ export interface Itinerary {
 export interface Loss extends Itinerary {
   /** "error" is an HTTP error, and "silence" a timeout. */
   readonly failure: "refused" | "silence" | "error" | "unresolved"
+  /** The name that a Pod could not resolve. */
+  readonly name?: string
 }
 
 /** One real request. It is sent again when its outcome or its last stop changes. */

@@ -5,6 +5,7 @@ import { aaaaQueryOf, asksForAaaa, type AaaaQuery } from "../../net/address-fami
 import { noteFlow } from "../../net/conntrack.ts"
 import { isDatagram, isDatagramRefused, sendDatagram, isTextPayload } from "../../net/datagram.ts"
 import { exchange, exchangeOnConnection, retryOpen, type OpenConnection, type PortPayload } from "../../net/exchange.ts"
+import { tapOf } from "../../net/packet-tap.ts"
 import {
   candidatesOf,
   hasRecords,
@@ -293,6 +294,7 @@ function onNameAnswered(
   if (candidates.length > 1)
     return queryDns(context, config, process, { ...next, candidates: candidates.slice(1), tries: 0 })
   cancelRequestTimers(context, process)
+  tapOf(context)?.unresolved(context, config.address, request.spec.host)
   return ended(context, next, { type: "unresolved", server })
 }
 

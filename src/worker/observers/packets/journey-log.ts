@@ -9,7 +9,8 @@ import { networkOn } from "./places.ts"
 
 export type Sender =
   | { readonly type: "users"; readonly flow: string }
-  | { readonly type: "browser" | "terminal" | "pod" }
+  | { readonly type: "pod"; readonly address: string }
+  | { readonly type: "browser" | "terminal" }
 
 /** A request that is being followed. */
 export interface FollowedRequest {
@@ -18,6 +19,8 @@ export interface FollowedRequest {
   readonly sentAt: Micros
   /** Undefined if it was never sent, because its DNS lookup failed. */
   readonly trace: ConnectionTrace | undefined
+  /** The name that a Pod could not resolve. */
+  readonly name?: string | undefined
   readonly outcome: Journey["outcome"]
 }
 
@@ -95,11 +98,10 @@ export class JourneyLog {
     this.#end(key, entry)
   }
 
-  /** A request of the users has failed before it could be sent. */
-  addUnsent(now: Micros, flow: string): void {
-    const sender = { type: "users", flow } as const
-    if (this.#takesTurn(now, sender))
-      this.#addEnded({ id: this.#nextId++, sender, sentAt: now, trace: undefined, verdict: "lost" })
+  /** A request has failed at its DNS lookup. */
+  addUnsent(now: Micros, sender: Sender, name?: string): void {
+    if (!this.#takesTurn(now, sender)) return
+    this.#addEnded({ id: this.#nextId++, sender, sentAt: now, trace: undefined, name, verdict: "lost" })
   }
 
   /** Notices the timeouts of commands, of the browser and of programs in containers. */
@@ -144,7 +146,7 @@ export class JourneyLog {
     if (program === "scenario-agent" || program === "prometheus") return undefined
     if (host.spec.facts["role"] === "laptop") return program === "terminal" ? { type: "terminal" } : undefined
     const isCall = networkOn(host)?.interfaces.has(departure.source) && departure.to.address !== departure.source
-    return isCall ? { type: "pod" } : undefined
+    return isCall ? { type: "pod", address: departure.source } : undefined
   }
 
   #takesTurn(now: Micros, sender: Sender): boolean {
@@ -160,8 +162,10 @@ export class JourneyLog {
   }
 }
 
-function outcomeOf({ verdict, trace }: Entry): "served" | "lost" | "unknown" {
+function outcomeOf({ sender, verdict, trace }: Entry): "served" | "lost" | "unknown" {
   if (verdict) return verdict
-  if (trace?.state === "answered") return trace.reply?.isError ? "lost" : "served"
+  // Between programs, a status such as 404 is an ordinary answer.
+  const isExpected = sender.type === "pod" && trace?.reply?.result.startsWith("4")
+  if (trace?.state === "answered") return trace.reply?.isError && !isExpected ? "lost" : "served"
   return trace && isReported(trace) ? "lost" : "unknown"
 }

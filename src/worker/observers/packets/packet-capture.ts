@@ -155,8 +155,12 @@ export class PacketCapture implements PacketTap {
     this.#serving.get(cause)?.proxied(now, decision)
   }
 
+  unresolved({ now }: Context, address: string, name: string): void {
+    this.journeys?.addUnsent(now, { type: "pod", address }, name)
+  }
+
   concluded({ now, self }: Context, flow: string, number: number, verdict: Verdict): void {
-    if (verdict === "unresolved") this.journeys?.addUnsent(now, flow)
+    if (verdict === "unresolved") this.journeys?.addUnsent(now, { type: "users", flow })
     else this.journeys?.conclude(self, `${flow}/${number}`, verdict)
   }
 

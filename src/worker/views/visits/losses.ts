@@ -1,6 +1,6 @@
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { ConnectionTrace } from "../../observers/packets/connection-trace.ts"
-import { isReported } from "../../observers/packets/journey-log.ts"
+import { isReported, type FollowedRequest } from "../../observers/packets/journey-log.ts"
 import { nodeOfPort, type Journey, type Loss } from "../../protocol/visits.ts"
 
 /** How long a place stays marked after a lost request was sent: at most, and if later ones have got through. */
@@ -17,17 +17,25 @@ function failureOf(trace: ConnectionTrace | undefined): Loss["failure"] {
 export class RecentLosses {
   readonly #byStop = new Map<string, { readonly loss: Loss; readonly at: Micros; hasRecovered?: true }>()
 
-  add({ source, stops, outcome, sentAt }: Journey, trace: ConnectionTrace | undefined): void {
+  add({ source, stops, outcome, sentAt }: Journey, request: FollowedRequest | undefined): void {
     const passed = outcome === "served" ? [source, ...stops, ...stops.flatMap((stop) => nodeOfPort(stop) ?? [])] : []
-    for (const stop of passed) {
+    // A name works again once a call of that Pod has reached the Service of that name.
+    const names = stops
+      .filter((stop) => outcome === "served" && stop.startsWith("services/"))
+      .map((stop) => stop.split("/")[2])
+    for (const stop of [...passed, ...names.map((name) => `${source} ${name}`)]) {
       const entry = this.#byStop.get(stop)
       if (entry) entry.hasRecovered = true
     }
-    const end = stops.at(-1) ?? source
+    const name = request?.name
+    const end = name === undefined ? (stops.at(-1) ?? source) : `${source} ${name}`
     const known = this.#byStop.get(end)?.loss
     if (outcome !== "lost" || (!known && this.#byStop.size >= lossesMax)) return
     // The first request's way stays, so that the mark does not jump between the ways to one stop.
-    this.#byStop.set(end, { loss: { source, stops, ...known, failure: failureOf(trace) }, at: sentAt })
+    this.#byStop.set(end, {
+      loss: { source, stops, ...known, failure: failureOf(request?.trace), ...(name && { name }) },
+      at: sentAt,
+    })
   }
 
   at(now: Micros, speed: number): readonly Loss[] {

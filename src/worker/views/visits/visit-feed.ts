@@ -50,7 +50,11 @@ export class VisitFeed {
     const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
     const waiting = this.#waiting
     const journeys = this.#changed(requests.flatMap((request) => journeyOf(request, sources, book()) ?? []))
-    for (const journey of journeys) this.#losses.add(journey, requests.find(({ id }) => id === journey.id)?.trace)
+    for (const journey of journeys)
+      this.#losses.add(
+        journey,
+        requests.find(({ id }) => id === journey.id),
+      )
     const showsWays = shows !== "outcomes"
     return {
       visits: {
@@ -128,7 +132,7 @@ function journeyOf(
 ): Journey | undefined {
   const source =
     sender.type === "pod"
-      ? trace && book.at({ address: trace.departure.source, port: 0 })?.id
+      ? book.at({ address: sender.address, port: 0 })?.id
       : sources.find((each) => (sender.type === "users" ? each.flows.includes(sender.flow) : each.id === sender.type))
           ?.id
   return source === undefined ? undefined : { id, source, sentAt, outcome, stops: trace ? stopsOf(book, trace) : [] }

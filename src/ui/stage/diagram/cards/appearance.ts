@@ -88,22 +88,19 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
       const { kind, name } = objects.get(to) ?? {}
       return t(isFailing ? "views>call>failing" : "views>call>answered", { kind, name })
     })
-    const description =
-      descriptions.get(object) ??
-      sentences(
-        describe(t, object),
-        countsText(t, object),
-        object.version && t("views>object>version", { version: object.version }),
-      )
+    const description = descriptions.get(object) ?? describe(t, object)
     descriptions.set(object, description)
     const { workload, version } = object
+    const isShort = object.slots?.some(({ look }) => look !== "ready") || object.slots?.length !== object.wanted
+    const shortfall = isShort && countsText(t, object)
+    const release = version && t("views>object>version", { version })
     const ownerColour = colours.get(releaseOf(workload, objects.get(workload)?.version))
     return {
       object,
       colour: object.missing ? undefined : (colours.get(releaseOf(workload, version)) ?? ownerColour),
       slotColours: object.slots?.map((slot) => colours.get(releaseOf(workload, slot.version))),
       hasOtherVersions: (versions.get(releaseOf(workload, undefined)) ?? []).some((each) => each.version !== version),
-      description: sentences(description, ...relations, more, ...calls),
+      description: sentences(description, ...relations, more, ...calls, shortfall, release),
     }
   }
   return new Map(graph.objects.map((object) => [object.key, appearanceOf(object)]))

@@ -186,6 +186,9 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const mayReduce = density.level >= level.dense || (look !== "failed" && !restarts && !showsNode)
   return [
     ...(isRoutine && (asked.length > 0 || gauge) ? oneLine(row(...asked, gauge, restarts, version, shape), []) : []),
+    ...(isRoutine
+      ? oneLine(row(restarts, node, atEnd(anyVersion), anyVersion.spans.length > 0 ? statusOf(sheet, look, "") : shape))
+      : []),
     ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
     ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
     ...(mayReduce ? [...oneLine(row(version, shape)), ...oneLine([shape])] : []),

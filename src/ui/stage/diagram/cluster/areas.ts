@@ -11,7 +11,7 @@ import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText } from "../scene.ts"
-import { podAreaId, type ClusterFacts } from "./facts.ts"
+import { areSettled, podAreaId, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
 import { apiServerService } from "./membership.ts"
 
@@ -34,6 +34,25 @@ interface Region {
 export const hasAreas = (sheet: Sheet, { overview }: ClusterFacts): boolean =>
   !overview && !sheet.shows("nodes") && (sheet.shows("namespaces") || sheet.shows("pods"))
 
+type Group = readonly [name: string, members: readonly Appearance[]]
+
+/** Those with visitors come first, then those that they call, and so on. An area never moves back. */
+function inCallOrder(sheet: Sheet, { graph }: ClusterFacts, flow: Flow, groups: readonly Group[]): readonly Group[] {
+  const groupOf = new Map(groups.flatMap(([name, own]) => own.map(({ object }) => [object.key, name] as const)))
+  const depths = new Map(
+    [...flow.reached].flatMap((stop) => (groupOf.has(stop) ? [[groupOf.get(stop), 0] as const] : [])),
+  )
+  for (const [name, depth] of depths)
+    for (const { from, to } of graph.calls ?? [])
+      if (groupOf.get(from) === name && !depths.has(groupOf.get(to))) depths.set(groupOf.get(to), depth + 1)
+  const depthOf = ([name]: Group): number =>
+    sheet.remember(
+      `depth of ${name}`,
+      Math.min(depths.get(name) ?? groups.length, sheet.recall(`depth of ${name}`) ?? Infinity),
+    )
+  return groups.toSorted((a, b) => depthOf(a) - depthOf(b))
+}
+
 /** The areas, without their heights. Where several workloads have visitors, only those get one. */
 export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: Omit<Area, "y">): readonly Region[] {
   const isByNamespace = sheet.shows("namespaces")
@@ -42,7 +61,7 @@ export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: O
   )
   const all = [...groupBy(members, ({ object }) => (isByNamespace ? object.namespace : object.workload))]
   const visited = all.filter(([, own]) => own.some(({ object }) => flow.reached.has(object.key)))
-  const groups = isByNamespace || visited.length < 2 ? all : visited
+  const groups = inCallOrder(sheet, facts, flow, isByNamespace || visited.length < 2 ? all : visited)
   const { gap } = sheet.density
   const columns = columnsOf(groups.length, Math.floor((area.width + gap) / (areaWidthMin + gap)))
   const width = Math.floor((area.width + gap) / columns - gap)
@@ -132,7 +151,7 @@ function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: read
   })
   sheet.rects.set(podAreaId(id), { ...area, height: 0 })
   const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
-  const height = slots(sheet, items, area, { name: id, parent: id, columns, gap })
+  const height = slots(sheet, items, area, { name: id, parent: id, columns, gap, rises: areSettled(pods) })
   const reservedRows = Math.ceil((pods.length + sheet.reserve) / count) - Math.ceil(pods.length / count)
   return Math.max(podHeight(sheet), height + reservedRows * (podHeight(sheet) + gap))
 }

@@ -30,6 +30,9 @@ export const withRole = ({ appearances }: ClusterFacts, role: Role): readonly Ap
 export const podsOn = (facts: ClusterFacts, node: string): readonly Appearance[] =>
   withRole(facts, "pod").filter(({ object }) => object.pod?.node === node)
 
+/** Whether no Pod among these is coming or going. */
+export const areSettled = (pods: readonly Appearance[]): boolean => pods.every(({ object }) => object.look === "ready")
+
 /** The box around the Pods of a node or an area. */
 export const podAreaId = (owner: string): string => `pods-on:${owner}`
 

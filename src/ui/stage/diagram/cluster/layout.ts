@@ -15,7 +15,8 @@ import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
 import { withTags } from "./membership.ts"
 import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
 import { placeRequestRows } from "./request-rows.ts"
-import { channelId, clusterWires, floorId } from "./wires.ts"
+import { channelId, floorId, requestWires } from "./request-wires.ts"
+import { startWires } from "./start-wires.ts"
 import { placeWorkloads } from "./workload-row.ts"
 
 const widthMax = 1600
@@ -84,7 +85,7 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
     ? before
     : Math.max(0, Math.min(extraGapMax, Math.floor((sheet.pane.height - heightWith(0)) / 8)))
   const size = placeRows(sheet, facts, flow, sheet.remember("extra gap", extraGap))
-  return { ...size, wires: clusterWires(sheet, facts, flow) }
+  return { ...size, wires: [...requestWires(sheet, facts, flow), ...startWires(sheet, facts)] }
 }
 
 const widthOf = ({ pane }: Sheet, { overview }: ClusterFacts): number =>

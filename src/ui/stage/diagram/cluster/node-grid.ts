@@ -9,7 +9,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import type { Rect } from "../rect.ts"
 import { isNamed } from "../named.ts"
-import { podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
+import { areSettled, podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
 import { podServices } from "./membership.ts"
 import { meterCard, metersOf, type Meter } from "./meters.ts"
 
@@ -221,6 +221,7 @@ function placePods(
   const height = slots(sheet, items, area, {
     name,
     parent: name,
+    rises: areSettled(pods),
     columns,
     gap: count > 1 ? Math.max(5, cardGap) : cardGap,
   })

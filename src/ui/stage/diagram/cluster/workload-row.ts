@@ -129,10 +129,14 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
     rows: [problemRow(sheet, factText(t, object.problem))],
   }
   const [left, gap] = [density.padX + 3, 6]
+  // Room for one more slot.
+  const slack = density.level < level.dense ? 28 : 6
   const inset = left + density.padX
-  const headingWidth = sheet.hold(`${object.key} heading`, sheet.naturalWidth(heading), 8)
+  const headingWidth = sheet.hold(`${object.key} heading`, sheet.naturalWidth(heading), slack)
   const ownsWidth = sheet.naturalWidth(owns) + gap
-  const widths = cards.map((card) => ({ width: sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), 6) }))
+  const widths = cards.map((card) => ({
+    width: sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), slack),
+  }))
   const ownedWidth = ownsWidth + lineWidth(widths, gap)
   const isOneLine = density.level >= level.tight && inset + headingWidth + ownedWidth <= widthMax
   const innerWidth = isOneLine ? headingWidth + ownedWidth : Math.max(headingWidth, ownedWidth)
@@ -147,7 +151,7 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
       const [x, y] = [inner.x + offset.x, inner.y + offset.y]
       sheet.place(owns, { x, y, width: ownsWidth - gap, height: lineHeight }, object.key)
       const ownedArea = { x: x + ownsWidth, y, width: inner.width - offset.x - ownsWidth }
-      let bottom = y + flow(sheet, cards, ownedArea, { gap, parent: object.key, slack: 6 })
+      let bottom = y + flow(sheet, cards, ownedArea, { gap, parent: object.key, slack })
       if (object.problem) bottom += 2 + sheet.place(problem, { ...inner, y: bottom + 2 }, object.key).height
       const height = bottom + density.padY - area.y
       sheet.group(object.key, { ...area, height }, { frame: "card", marks, colour })

@@ -81,6 +81,8 @@ interface SlotOptions {
   /** The offsets at which a card may start. */
   readonly columns: readonly number[]
   readonly gap: number
+  /** Whether the cards move up together if the top row has become empty. */
+  readonly rises?: boolean
 }
 
 /**
@@ -88,7 +90,7 @@ interface SlotOptions {
  * Returns the height.
  */
 export function slots(sheet: Sheet, items: readonly SlotItem[], area: Area, options: SlotOptions): number {
-  const { name, parent, columns, gap } = options
+  const { name, parent, columns, gap, rises = false } = options
   const taken: Rect[] = []
   const firstFreeY = (x: number, from: number, width: number, height: number): number => {
     let y = from
@@ -103,12 +105,13 @@ export function slots(sheet: Sheet, items: readonly SlotItem[], area: Area, opti
     x: sheet.recall(`${name} ${item.card.id} x`),
     y: sheet.recall(`${name} ${item.card.id} y`),
   }))
+  const lift = rises ? Math.min(...recalled.map(({ y }) => y ?? 0)) : 0
   const order = (y: number | undefined): number => y ?? Number.MAX_SAFE_INTEGER
   for (const { card, width, x, y } of recalled.toSorted((a, b) => order(a.y) - order(b.y))) {
     const height = sheet.heightOf(card, width)
     const offsets = columns.filter((offset) => offset === 0 || offset + width <= area.width)
     const place = (x !== undefined && offsets.includes(x) ? [x] : offsets)
-      .map((offset) => ({ x: offset, y: firstFreeY(offset, y ?? 0, width, height), width, height }))
+      .map((offset) => ({ x: offset, y: firstFreeY(offset, (y ?? 0) - lift, width, height), width, height }))
       .reduce((best, each) => (each.y < best.y ? each : best))
     taken.push(place)
     sheet.remember(`${name} ${card.id} x`, place.x)

@@ -17,7 +17,7 @@ export interface Course {
 type Scene = Pick<Layout, "rects" | "wires">
 
 /** How far a request goes on after the last drawn stop: if it ends at a hidden one, or nothing has its address. */
-const overshoots = { hidden: 24, unsent: 4 }
+const overshoots = { hidden: 24, unsent: 8 }
 
 /** The fewest wires that lead from one card to another. */
 function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire[] | undefined {
@@ -66,7 +66,7 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
   })
   const end = drawn.at(-1) ?? source
   const isCall = source.includes("/")
-  if (end !== last && legs.length === 0 && isCall) return undefined
+  if (stops.length > 0 && legs.length === 0 && isCall) return undefined
   if (end !== last && (!isServed || legs.length === 0)) {
     const card = rects.get(end) ?? start
     const exit = { x: centre(card).x, y: card.y + card.height }

@@ -3,6 +3,7 @@ import { ViewportPortal } from "reactflow"
 import type { Journey } from "../../../../worker/protocol/visits.ts"
 import { onJourneys } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
+import { useDirection } from "../direction.ts"
 import type { Layout } from "../layout/layout.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { Dots } from "./dots.ts"
@@ -13,7 +14,8 @@ const spreadMillisMax = 250
 
 /** The requests that travel through a view, and the places where some were lost. */
 export function JourneyLayer({ layout }: { readonly layout: Layout }): ReactNode {
-  if (use(OtherBranchContext)) return null
+  const isShown = useDirection(({ display }) => display.parts.includes("users"))
+  if (use(OtherBranchContext) || !isShown) return null
   return (
     <ViewportPortal>
       <LossMarks layout={layout} />

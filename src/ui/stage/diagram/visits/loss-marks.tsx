@@ -1,59 +1,82 @@
 import type { ReactNode } from "react"
+import type { Text } from "../../../../messages/format.ts"
 import type { Loss } from "../../../../worker/protocol/visits.ts"
 import { useText } from "../../../widgets/text.ts"
 import type { Layout } from "../layout/layout.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { labelSize } from "../layout/wire.ts"
+import { overlaps, type Point, type Rect } from "../rect.ts"
 import { useScene } from "../scene.ts"
-import { courseOf } from "./course.ts"
+import { courseOf, type Course } from "./course.ts"
+
+interface LossMark extends Course, Point {
+  readonly words: string
+  /** Undefined if the words would cover a card wherever they stood. */
+  readonly label: Rect | undefined
+}
 
 const noLosses: readonly Loss[] = []
-/** More crosses than this have no words. */
-const labelledMax = 3
-const radius = 8
+const radius = 7
+const labelHeight = 16
+const nameLengthMax = 30
 /** Nearer marks count as one. */
 const distanceMin = 24
+
+/** The first place beside a cross that covers nothing. */
+function labelPlace({ x, y }: Point, words: string, taken: readonly Rect[], viewWidth: number): Rect | undefined {
+  const width = textWidth(words, labelSize, "bold") + 8
+  return [-labelHeight / 2, -labelHeight - 2, 0]
+    .flatMap((down) => [x + radius + 2, x - radius - 2 - width].map((left) => ({ x: left, y: y + down })))
+    .map((place) => ({ ...place, width, height: labelHeight }))
+    .find((rect) => rect.x >= 0 && rect.x + width <= viewWidth && !taken.some((each) => overlaps(each, rect)))
+}
+
+function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly LossMark[] {
+  const taken = layout.boxes.filter(({ lines }) => lines.length > 0).map(({ rect }) => rect)
+  const marks: LossMark[] = []
+  for (const loss of losses) {
+    const course = courseOf(layout, loss, false)
+    const [before, tip] = course?.points.slice(-2) ?? []
+    if (!course || !before || !tip) continue
+    // The cross stands in front of the card, and not on its text.
+    const point = loss.stops.length === 0 ? tip : tip.y > before.y ? { ...tip, y: tip.y - 4 } : { ...tip, x: tip.x - 3 }
+    if (marks.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < distanceMin)) continue
+    const { name, failure } = loss
+    const words = name ? t("views>loss>named", { name: name.slice(0, nameLengthMax) }) : t(`views>loss>${failure}`)
+    const isRepeated = marks.filter((mark) => mark.words === words && mark.label).length > 1
+    const label = isRepeated ? undefined : labelPlace(point, words, taken, layout.width)
+    if (label) taken.push(label)
+    marks.push({ ...course, ...point, words, label })
+  }
+  return marks
+}
 
 /** A red line and a cross where requests were lost in the last seconds. They stay when nothing moves. */
 export function LossMarks({ layout }: { readonly layout: Layout }): ReactNode {
   const t = useText()
   const losses = useScene(({ diagram }) => diagram.losses ?? noLosses)
-  const marks = losses.flatMap((loss) => {
-    const course = courseOf(layout, loss, false)
-    const end = course?.points.at(-1)
-    return course && end ? { ...course, ...end, words: t(`views>loss>${loss.failure}`) } : []
-  })
-  const distinct = marks.filter(
-    (mark) => marks.find(({ x, y }) => Math.hypot(x - mark.x, y - mark.y) < distanceMin) === mark,
-  )
-  if (distinct.length === 0) return null
+  if (losses.length === 0) return null
   return (
     <svg aria-hidden="true" width={layout.width} height={layout.height} fill="none" className="absolute z-4">
-      {distinct.map(({ x, y, lastLeg, end, words }) => {
-        const width = textWidth(words, labelSize, "bold") + 8
-        const left = x + radius + width + 4 > layout.width ? -radius - width - 2 : radius + 2
-        return (
-          <g key={`${x} ${y}`} data-testid="loss" data-end={end}>
-            <polyline
-              points={lastLeg.map((each) => `${each.x},${each.y}`).join(" ")}
-              stroke="var(--problem)"
-              strokeWidth="2"
-            />
-            <g transform={`translate(${x} ${y})`}>
-              <circle r={radius} fill="var(--problem)" />
-              <path d="M-3-3l6 6m0-6l-6 6" stroke="var(--canvas)" strokeWidth="2" strokeLinecap="round" />
-              {distinct.length <= labelledMax && (
-                <g transform={`translate(${left} ${lastLeg.length > 2 ? -20 : 0})`}>
-                  <rect width={width} height="16" rx="4" fill="var(--problem-fill)" />
-                  <text x="4" y="12" fontSize={labelSize} fontWeight="600" fill="var(--problem)">
-                    {words}
-                  </text>
-                </g>
-              )}
-            </g>
-          </g>
-        )
-      })}
+      {marksOf(t, losses, layout).map(({ x, y, lastLeg, end, words, label }) => (
+        <g key={`${x} ${y}`} data-testid="loss" data-end={end}>
+          <polyline
+            points={lastLeg.map((each) => `${each.x},${each.y}`).join(" ")}
+            stroke="var(--problem)"
+            strokeWidth="2"
+          />
+          <circle cx={x} cy={y} r={radius} fill="var(--problem)" />
+          <path d={`M${x - 3} ${y - 3}l6 6m0-6l-6 6`} stroke="var(--canvas)" strokeWidth="2" strokeLinecap="round" />
+          {label && (
+            <>
+              <rect {...label} rx="4" fill="var(--problem-fill)" />
+              <text x={label.x + 4} y={label.y + 12} fontSize={labelSize} fontWeight="600" fill="var(--problem)">
+                {words}
+              </text>
+            </>
+          )}
+        </g>
+      ))}
     </svg>
   )
 }

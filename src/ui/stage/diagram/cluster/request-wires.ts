@@ -1,12 +1,12 @@
-// The wires of the Cluster view. Requests curve down from row to row, and enter a Pod from above. If another card is in
-// the way, they descend in a lane at the left of its node. A workload's arrow rises to each Pod that it has just started.
+// The wires along which requests travel in the Cluster view. They curve down from row to row, and enter a Pod from
+// above. If another card is in the way, they descend in a lane at the left of its node.
 import { groupBy } from "../../../../core/base/group.ts"
 import { groupId, type Box, type Sheet } from "../layout/sheet.ts"
 import { arrowLength, type Wire } from "../layout/wire.ts"
 import { isNamed } from "../named.ts"
 import { centre, overlaps, type Point, type Rect } from "../rect.ts"
 import { drawnLinks, type FlowLink } from "../visits/flow-links.ts"
-import { podAreaId, withRole, type ClusterFacts } from "./facts.ts"
+import { podAreaId, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
 import { hasTags } from "./membership.ts"
 
@@ -16,18 +16,12 @@ export const channelId = "channel"
 export const floorId = "floor"
 
 const laneGap = 6
-/** More arrows than this are drawn only while their workload is in focus. */
-const startsMax = 4
 /** The wires of more Services than this cannot be followed by eye. */
 const wiredMax = 2
 
 const bottomOf = (rect: Rect): Point => ({ x: centre(rect).x, y: rect.y + rect.height })
 
-const isPod = (id: string): boolean => id.startsWith("pods/")
-
-export function clusterWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): readonly Wire[] {
-  return [...requestWires(sheet, facts, flow), ...startWires(sheet, facts)]
-}
+export const isPod = (id: string): boolean => id.startsWith("pods/")
 
 /** Cards with the same several targets share a junction, which stands for the hidden Service. */
 function withJunctions(sheet: Sheet, links: readonly FlowLink[]): readonly FlowLink[] {
@@ -50,7 +44,7 @@ function withJunctions(sheet: Sheet, links: readonly FlowLink[]): readonly FlowL
   return [...links.filter((link) => !isAbove(link)), ...joined]
 }
 
-function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): readonly Wire[] {
+export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): readonly Wire[] {
   const { rects } = sheet
   const boxes = new Map(sheet.boxes.map((box) => [box.id, box]))
   // A Pod that has no node, or has it in the control plane's row, is out of the requests' way.
@@ -124,42 +118,4 @@ function fromLane(pod: Rect, laneX: number, podsLeft: number): readonly Point[] 
     ]
   const gap = { x: pod.x + arrowLength, y: pod.y - 3 }
   return [{ x: laneX, y: gap.y }, gap, { x: gap.x, y: pod.y + 4 }]
-}
-
-function startWires(sheet: Sheet, facts: ClusterFacts): readonly Wire[] {
-  const { t, rects, boxes } = sheet
-  const starts = withRole(facts, "workload").flatMap(({ object: { key, slots = [] } }) =>
-    slots.flatMap(({ pod, isNew, look }) => {
-      const [from, box] = [rects.get(key), boxes.find(({ id }) => id === pod)]
-      return isNew && from && box && box.rect.y + box.rect.height < from.y ? { key, from, box, look } : []
-    }),
-  )
-  const floor = rects.get(floorId)?.y
-  return starts.map(({ key, from, box }): Wire => {
-    const { rect } = box
-    const start = { x: centre(from).x, y: from.y }
-    const [x, bottom] = [rect.x + rect.width - 30, rect.y + rect.height]
-    const neighbours = boxes.filter(({ id, parent }) => isPod(id) && parent === box.parent)
-    const belowPods = Math.max(...neighbours.map((each) => each.rect.y + each.rect.height)) + arrowLength
-    const y = Math.min(start.y, Math.max(belowPods, floor !== undefined && floor < from.y ? floor : 0))
-    const own = starts.filter((each) => each.key === key)
-    const starting = own.filter((each) => each.look !== "ready")
-    const hasLabel = (starting[0] ?? own[0])?.box === box && start.y - y > 24
-    const label =
-      starting.length > 0
-        ? t("views>slots>starts", { count: starting.length })
-        : t("views>slots>started", { count: own.length })
-    return {
-      from: key,
-      to: box.id,
-      purpose: "control",
-      state: "inactive",
-      isVertical: true,
-      isOnDemand: starts.length > startsMax,
-      colour: box.colour,
-      points: [start, { x, y }, { x, y: bottom }],
-      label: hasLabel ? label : undefined,
-      labelAt: { x: (start.x + x) / 2, y: (start.y + y) / 2 },
-    }
-  })
 }
