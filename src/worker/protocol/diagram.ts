@@ -334,6 +334,8 @@ export interface ObjectGraph {
   readonly objects: readonly GraphObject[]
   readonly edges: readonly GraphEdge[]
   readonly calls?: readonly Call[] | undefined
+  /** The visible namespaces that users have created. */
+  readonly namespaces?: readonly string[]
   /** The keys of the Nodes and Namespaces that are being deleted. They are drawn as frames, and are not in `objects`. */
   readonly terminating?: readonly string[]
   /** By node name. Pods of hidden namespaces count too. `disks` names the claims whose disks are attached. */

@@ -113,12 +113,16 @@ export function viewGraph(
   return {
     ...withDelivery(measured, objects.all, { facts: delivery, hiddenNamespaces, withoutCauses }),
     calls: activity && callsBetween(connected.objects, objects.all, activity.connections),
+    namespaces: createdNamespaces(index).filter((name) => !hiddenNamespaces.includes(name)),
     terminating: terminatingFrames(index),
     allocation: allocationOf(index),
     omitted: visible.length - keys.length,
     unscheduled: index.pods.filter(({ spec }) => !spec?.nodeName).length,
   }
 }
+
+const createdNamespaces = ({ all }: ObjectIndex): readonly string[] =>
+  [...all.keys()].flatMap((key) => /^namespaces\/(?!kube-|default$)(.+)/.exec(key)?.[1] ?? []).slice(0, othersMax)
 
 function isInContact({ all }: ObjectIndex, name: string): boolean {
   const node = all.get(`nodes/${name}`) as JsonObject | undefined

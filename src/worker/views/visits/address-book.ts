@@ -3,22 +3,10 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Served } from "../../../core/api/meta.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { addressOf } from "../../observers/packets/places.ts"
-import type { Balancer, NodePort, Tunnel } from "../../protocol/visits.ts"
+import type { Balancer, NodePort } from "../../protocol/visits.ts"
 import { pluralOf, podKey, type ObjectIndex } from "../graph/object-index.ts"
+import type { Addressee, SocketAddress } from "./addressee.ts"
 import { laptopPorts, type LaptopPorts } from "./laptop.ts"
-
-export interface SocketAddress {
-  readonly address: string
-  readonly port: number
-}
-
-/** What has an address. A "card" is a Pod, a container on the laptop or a machine. */
-export type Addressee =
-  | Tunnel
-  | Balancer
-  | NodePort
-  | { readonly type: "service"; readonly id: string; readonly service: string }
-  | { readonly type: "card"; readonly id: string }
 
 const nodePortOf = (service: string, node: string, port: number): NodePort => ({
   type: "node-port",

@@ -5,7 +5,7 @@ import type { TerminalState } from "../../../machine/terminal/types.ts"
 import { networkOn } from "../../observers/packets/places.ts"
 import type { Tunnel } from "../../protocol/visits.ts"
 import { diskOf } from "../images.ts"
-import type { Addressee, SocketAddress } from "./address-book.ts"
+import type { Addressee, SocketAddress } from "./addressee.ts"
 
 export interface LaptopPorts {
   readonly tunnels: readonly Tunnel[]

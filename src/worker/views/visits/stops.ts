@@ -2,7 +2,8 @@
 import { ConnectionTrace } from "../../observers/packets/connection-trace.ts"
 import type { PathHop } from "../../protocol/request-path.ts"
 import { httpRoute } from "../graph/kinds/gateway.ts"
-import type { AddressBook, Addressee } from "./address-book.ts"
+import type { AddressBook } from "./address-book.ts"
+import type { Addressee } from "./addressee.ts"
 import { gatewayOf } from "./proxies.ts"
 
 function addresseeOf(book: AddressBook, socket: string): Addressee | undefined {

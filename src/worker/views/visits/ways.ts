@@ -3,7 +3,8 @@
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { viewLoadBalancers } from "../../observers/load-balancer-view.ts"
 import type { Balancer, Entrance } from "../../protocol/visits.ts"
-import type { AddressBook, Addressee } from "./address-book.ts"
+import type { AddressBook } from "./address-book.ts"
+import type { Addressee } from "./addressee.ts"
 import { routesBehindService, routesOnNode } from "./proxies.ts"
 
 /** Where a client sends its requests. With several addresses, it uses them in turn. */

@@ -1,8 +1,8 @@
 // Each release, which is a workload in one version, has a colour. Namesakes in several namespaces share theirs.
-import type { ObjectGraph } from "../../../../worker/protocol/diagram.ts"
+import type { GraphObject, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
 
 const colourCount = 8
-/** Small clusters use the first colours. */
+/** The colours that follow from a version. */
 const preferredCount = 3
 
 /** The slot of each release that has been drawn, so that it keeps its colour in every view and when others go. */
@@ -34,11 +34,18 @@ export function releaseColours({ objects }: ObjectGraph): ReadonlyMap<string, st
   lastNamespaces = namespaces
   const uses = Array.from({ length: colourCount }, () => 0)
   const colours = new Map<string, string>()
+  // The first colours are kept for the versions of what users see.
+  const exposed = new Set(
+    objects.filter(({ isExposed }) => isExposed).map(({ workload }) => releaseOf(workload, undefined)),
+  )
+  const isMinor = ({ workload }: GraphObject): boolean =>
+    exposed.size > 0 && !exposed.has(releaseOf(workload, undefined))
   const knownFirst = releases.toSorted(([a], [b]) => Number(lastDrawn.has(b)) - Number(lastDrawn.has(a)))
-  for (const [release, { version }] of knownFirst) {
+  for (const [release, object] of knownFirst) {
     const fewest = Math.min(...uses)
-    const preferred = assignedSlots.get(release) ?? preferredSlot(release, version)
-    const slot = lastDrawn.has(release) || uses[preferred] === fewest ? preferred : uses.indexOf(fewest)
+    const spare = uses.includes(fewest, preferredCount) ? uses.indexOf(fewest, preferredCount) : uses.indexOf(fewest)
+    const preferred = assignedSlots.get(release) ?? (isMinor(object) ? spare : preferredSlot(release, object.version))
+    const slot = lastDrawn.has(release) || uses[preferred] === fewest ? preferred : spare
     assignedSlots.set(release, slot)
     uses[slot] = (uses[slot] ?? 0) + 1
     colours.set(release, `var(--identity-${slot})`)

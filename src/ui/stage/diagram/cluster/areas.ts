@@ -59,7 +59,9 @@ export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: O
   const members = [...facts.appearances.values()].filter(
     ({ object: { key, role } }) => ["service", "pod", "workload"].includes(role) && key !== apiServerService,
   )
-  const all = [...groupBy(members, ({ object }) => (isByNamespace ? object.namespace : object.workload))]
+  const occupied = groupBy(members, ({ object }) => (isByNamespace ? object.namespace : object.workload))
+  const empty = (isByNamespace ? (facts.graph.namespaces ?? []) : []).filter((name) => !occupied.has(name))
+  const all = [...occupied, ...empty.map((name): Group => [name, []])]
   const visited = all.filter(([, own]) => own.some(({ object }) => flow.reached.has(object.key)))
   const groups = inCallOrder(sheet, facts, flow, isByNamespace || visited.length < 2 ? all : visited)
   const { gap } = sheet.density

@@ -1,23 +1,48 @@
+import type { Text } from "../../../../messages/format.ts"
 import { objectCard } from "../cards/object-card.ts"
 import { partOf } from "../cards/parts.ts"
 import { flow, type Area } from "../layout/arrange.ts"
 import type { Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import type { Link } from "../layout/router.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import type { Rect } from "../rect.ts"
 import { summarise, withRole, type ClusterFacts } from "./facts.ts"
 
-/** Autoscalers, configuration and claims, which stand beside the workloads where they are the subject. */
+const detailedMax = 3
+const linksMax = 6
+/** Between two cards of a row, for the arrow from one to the other. */
+export const attachmentGap = 22
+
+/** Autoscalers, configuration and storage, which stand beside the workloads where they are the subject. */
 export function attachmentCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
-  const picked = withRole(facts, "attachment").filter(({ object }) => {
+  const picked = [...withRole(facts, "attachment"), ...withRole(facts, "volume")].filter(({ object }) => {
     const part = partOf(object)
     return (part === "config" || part === "storage") && sheet.isPicked(part)
   })
   const { shown } = summarise(facts, picked)
-  const isBrief = shown.length > 2 || sheet.density.level >= level.dense
-  // No width is enough for the longest kinds, so they are abbreviated.
-  return shown.map((each) => objectCard(sheet, each, { isBrief, ...(isBrief && { width: 0 }) }))
+  const isBrief = shown.length > detailedMax
+  // Without any width, the longest kinds are abbreviated.
+  return shown.map((each) => objectCard(sheet, each, { isBrief, width: 0 }))
 }
 
 /** Places them in a row of their own. Returns the height. */
 export const placeAttachments = (sheet: Sheet, facts: ClusterFacts, area: Area): number =>
-  flow(sheet, attachmentCards(sheet, facts), area, { gap: sheet.density.cardGap, slack: 8, isCentred: true })
+  flow(sheet, attachmentCards(sheet, facts), area, { gap: attachmentGap, slack: 8, isCentred: true })
+
+/** A line to each such card from the workload that uses it, or from one of its Pods if the workload is not drawn. */
+export function attachmentLinks(
+  t: Text,
+  { graph, appearances }: ClusterFacts,
+  rects: ReadonlyMap<string, Rect>,
+): readonly Link[] {
+  const links = new Map<string, Link>()
+  for (const { from, to, type, state } of graph.edges) {
+    if (type !== "uses" && type !== "binds" && type !== "scales") continue
+    const user = appearances.get(from)?.object
+    const owner = user?.pod ? user.workload : from
+    const start = rects.has(owner) ? owner : from
+    if (rects.has(start) && rects.has(to))
+      links.set(`${owner} ${to}`, { from: start, to, state, label: t(`views>edge>${type}`) })
+  }
+  return [...links.values()].slice(0, linksMax)
+}

@@ -6,7 +6,7 @@ import { textWidth } from "../layout/text-width.ts"
 import { placeTiles } from "../overview/layout.ts"
 import type { Size } from "../rect.ts"
 import { centresIn, hasAreas, placeAreas, regionsOf } from "./areas.ts"
-import { placeAttachments } from "./attachment-cards.ts"
+import { attachmentLinks, placeAttachments } from "./attachment-cards.ts"
 import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { withRole, type ClusterFacts } from "./facts.ts"
@@ -62,7 +62,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : "cards",
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
-    links: (t, rects) => callLinks(t, facts, rects),
+    links: (t, rects) => [...attachmentLinks(t, facts, rects), ...callLinks(t, facts, rects)],
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
     draw: (sheet) => drawCluster(sheet, sheet.shows("services") && !hasAreas(sheet, facts) ? tagged : facts),
   }

@@ -17,7 +17,7 @@ import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
 import { placeOverviewTray } from "../overview/layout.ts"
 import { factText } from "../scene.ts"
-import { attachmentCards } from "./attachment-cards.ts"
+import { attachmentCards, attachmentGap } from "./attachment-cards.ts"
 import { isUnobserved, summarise, withRole, type ClusterFacts } from "./facts.ts"
 import { workersOf } from "./node-grid.ts"
 import { label } from "./row-label.ts"
@@ -39,7 +39,8 @@ interface Item {
 
 /** The Pods that have no node, and workloads with the ReplicaSets or Jobs that they own. Returns the height. */
 export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): number {
-  const gap = Math.min(10, sheet.density.cardGap + 2)
+  const lineGap = Math.min(10, sheet.density.cardGap + 2)
+  const gap = sheet.isPicked("config") || sheet.isPicked("storage") ? attachmentGap : lineGap
   const lines = wrap(workloadItems(sheet, facts, area.width), area.width, gap)
   const leftOf = (line: readonly Item[]): number => {
     const free = area.width - lineWidth(line, gap)
@@ -53,16 +54,17 @@ export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): n
   const trayHeightMin = sheet.isPicked("nodes") ? 0 : podHeight(sheet) + 6
   const trayArea = isBeside ? { ...area, width: spare } : area
   const trayHeight = sheet.shows("nodes") ? placeTray(sheet, facts, trayArea) : 0
-  let y = area.y + (isBeside || trayHeight === 0 ? 0 : trayHeight + gap)
+  let y = area.y + (isBeside || trayHeight === 0 ? 0 : trayHeight + lineGap)
   for (const [index, line] of lines.entries()) {
     let [x, height] = [leftOf(line), isBeside && index === 0 ? trayHeight : 0]
     for (const { width, place } of line) {
       height = Math.max(height, place({ x, y, width }))
       x += width + gap
     }
-    y += sheet.holdLoosely(`workloads ${index}`, Math.max(height, isBeside && index === 0 ? trayHeightMin : 0)) + gap
+    y +=
+      sheet.holdLoosely(`workloads ${index}`, Math.max(height, isBeside && index === 0 ? trayHeightMin : 0)) + lineGap
   }
-  return Math.max(0, y - gap - area.y)
+  return Math.max(0, y - lineGap - area.y)
 }
 
 function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): readonly Item[] {
@@ -138,7 +140,8 @@ function ownerItem(sheet: Sheet, workload: Appearance, owned: readonly Appearanc
     width: sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), slack),
   }))
   const ownedWidth = ownsWidth + lineWidth(widths, gap)
-  const isOneLine = density.level >= level.tight && inset + headingWidth + ownedWidth <= widthMax
+  const trayRoom = sheet.isPicked("nodes") || density.level >= level.dense ? 0 : trayWidthMin + 10
+  const isOneLine = density.level >= level.tight && inset + headingWidth + ownedWidth + trayRoom <= widthMax
   const innerWidth = isOneLine ? headingWidth + ownedWidth : Math.max(headingWidth, ownedWidth)
   return {
     width: Math.min(widthMax, inset + Math.max(innerWidth, Math.min(460, sheet.naturalWidth(problem)))),
