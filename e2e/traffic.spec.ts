@@ -114,7 +114,7 @@ test("the visitors' card says when requests fail at the DNS lookup", async ({ pa
   const users = diagramItem(page, "users")
   await applyFirstExample(cluster)
   await cluster.sendTraffic("nginx", 5)
-  await expect(users).toHaveAccessibleName(/5 req\/s\. None is lost\.$/)
+  await expect(users).toHaveAccessibleName(/5 req\/s\. No requests were lost\.$/)
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=0", 60)
   await expect(users).toHaveAccessibleName(/Most are being lost\. DNS failure\.$/)
   await cluster.run("kubectl -n kube-system scale deployment coredns --replicas=2", 60)

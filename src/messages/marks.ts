@@ -53,7 +53,7 @@ export const marks = {
     memory: "Not enough memory",
     pods: "Too many Pods",
     taint: "Taint not tolerated",
-    cordoned: "Takes no new Pods",
+    cordoned: "Cordoned",
     labels: "Labels do not match",
     affinity: "Pod affinity not met",
     antiAffinity: "Pod anti-affinity conflict",

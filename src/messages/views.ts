@@ -359,7 +359,7 @@ export const views = {
     stopped: "stopped",
     none: "none yet",
     state: {
-      none: "None is lost",
+      none: "No requests were lost",
       earlier: "Some were lost earlier",
       some: "Some are being lost",
       most: "Most are being lost",

@@ -71,7 +71,7 @@ export interface ProxyDecision {
 }
 
 /** How a try of the simulated users has ended. An "unresolved" one was never sent. */
-export type Verdict = "served" | "lost" | "unresolved"
+export type Verdict = "served" | "lost" | "retried" | "unresolved"
 
 export interface PacketTap extends Tap {
   departing(context: Context, departure: Departure): void

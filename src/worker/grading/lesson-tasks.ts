@@ -144,7 +144,8 @@ function claimsOf(lesson: Lesson, record: LessonRecord, recordings: readonly Les
         : !goalsIn(step).some((goal) => goalNames(script).includes(goal)) && !formerId(lesson, step, script)
     const own = ids.flatMap((each) => earned[each] ?? [])
     const isNew = step.type === "predict" ? record.doneAt !== undefined && own.length === 0 : scripts.some(lacksIt)
-    const isImplied = own.length === 0 && record.doneAt !== undefined && wasShown && !isNew
+    const wasDone = ids.some((each) => record.doneFor?.[each] !== undefined)
+    const isImplied = own.length === 0 && record.doneAt !== undefined && wasShown && !isNew && !wasDone
     const proofs = isImplied ? clustersOf(record) : own
     const isInOpenChecklist = isRequirement(step) && index < walk.open && walk.past[index] === undefined
     return {

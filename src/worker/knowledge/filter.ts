@@ -61,6 +61,7 @@ export class KnowledgeFilter {
       return {
         parts: request.parts.filter((part) => ["metrics", "history", "visits"].includes(part)),
         historyRange: request.historyRange,
+        withoutCauses: request.withoutCauses,
         only: [...this.#shownObjects.keys()],
         hiddenNamespaces: [...request.hiddenNamespaces, ...optionalAddonNames],
         metrics: request.metrics,

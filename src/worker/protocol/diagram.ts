@@ -209,7 +209,7 @@ export interface GraphObject extends PodMarks {
   readonly status: Fact
   /** "2/3": stands in for the status where space is short. */
   readonly count?: string | undefined
-  /** How many Pods a controller wants, and those that it has. Without Pods in the graph, it has no `slots`. */
+  /** How many Pods a controller wants, and those that it has. It has no `slots` unless all its Pods are in the graph. */
   readonly wanted?: number | undefined
   readonly slots?: readonly Slot[] | undefined
   /** The tag of a Pod's first image, or of the one in a controller's template. */

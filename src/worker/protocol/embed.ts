@@ -143,8 +143,14 @@ export type ClusterNews =
   | { readonly type: "ready"; readonly seed: number }
   /** The reader answered a prediction question in a lesson. */
   | { readonly type: "predicted"; readonly lesson: string; readonly prediction: string; readonly guess: string }
-  /** A goal was checked, reached or missed. `lesson` is the name of the lesson or scenario. */
-  | { readonly type: "check"; readonly lesson: string; readonly goal: string; readonly passed: boolean }
+  /** A goal was checked, reached or missed. `lesson` is the name of the lesson or scenario. `doneFor` is set if the learner asked Orrery to do the step. */
+  | {
+      readonly type: "check"
+      readonly lesson: string
+      readonly goal: string
+      readonly passed: boolean
+      readonly doneFor?: true
+    }
   /** The lesson or scenario ended with all its goals reached. */
   | { readonly type: "passed"; readonly lesson: string }
   /** The lesson or scenario ended, passed or not. A lesson has one point for each task. */

@@ -75,8 +75,8 @@ export interface Itinerary {
 }
 
 export interface Loss extends Itinerary {
-  /** "error" is an HTTP error, and "silence" a timeout. */
-  readonly failure: "refused" | "silence" | "error" | "unresolved"
+  /** "error" is an HTTP error, and "silence" a timeout. "failed" stands for a cause that the run hides. */
+  readonly failure: "refused" | "silence" | "error" | "unresolved" | "failed"
   /** The name that a Pod could not resolve. */
   readonly name?: string
 }
@@ -85,6 +85,6 @@ export interface Loss extends Itinerary {
 export interface Journey extends Itinerary {
   readonly id: number
   readonly sentAt: Micros
-  /** "waiting": neither answered nor given up yet. "unknown": its end was not seen. */
+  /** "waiting": neither answered nor given up yet. "unknown": it is tried again, or its end was not seen. */
   readonly outcome: "waiting" | "served" | "lost" | "unknown"
 }

@@ -64,9 +64,15 @@ export function fail(flow: FlowState, context: Context, number: number, kind: Fa
   const counts = currentBucket(flow, context)
   flow.open.delete(number)
   flow.waiting.delete(number)
-  tapOf(context)?.concluded(context, flow.spec.id, number, kind === "dns" ? "unresolved" : "lost")
   if (kind !== "4xx" && kind !== "5xx") countResponse(flow, noResponse, context.now - open.at)
-  if (kind !== "4xx" && planRetry(flow, context, number, open)) return void counts.retried++
+  const isRetried = kind !== "4xx" && planRetry(flow, context, number, open)
+  tapOf(context)?.concluded(
+    context,
+    flow.spec.id,
+    number,
+    isRetried ? "retried" : kind === "dns" ? "unresolved" : "lost",
+  )
+  if (isRetried) return void counts.retried++
   flow.failed++
   addTo(counts.errors, kind)
   const endpoint = passed ? hostPortOf(passed.to) : open.endpoint

@@ -39,7 +39,7 @@ const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<
   })
 
 const situations: readonly Situation[] = [
-  { id: "cpu-lesson", title: "The first lesson waits, with traffic", slowdownMax: 0, isFirstVisit: true },
+  { id: "cpu-lesson", title: "The first lesson waits, with visitors", slowdownMax: 0.5, isFirstVisit: true },
   { id: "cpu-idle", title: "An idle sandbox", slowdownMax: 0 },
   {
     id: "cpu-paused",

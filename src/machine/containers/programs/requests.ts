@@ -179,6 +179,7 @@ function queryDns(context: Context, config: RequestSource, process: number, requ
   const round = roundsFor(request, filesOf(context, config))[request.tries]
   if (name === undefined || !round) {
     cancelRequestTimers(context, process)
+    tapOf(context)?.unresolved(context, config.address, request.spec.host)
     return ended(context, request, { type: "unresolved", server: undefined })
   }
   // musl repeats a query with the same ID, so a late response to an earlier round still counts.

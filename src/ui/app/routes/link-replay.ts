@@ -21,6 +21,7 @@ const replayShape = record({
 export function playSharedReplay({ replay }: JsonObject): boolean {
   if (replay === undefined || replayShape.problems(replay, "").length > 0) return false
   const { from, speed, show, exclude } = replayShape.parse(replay)
+  if (show.length === 0) return false
   setDirection("link", { show, exclude, messages: "none" })
   const unsubscribe = world.subscribe(({ booted }, before) => {
     if (booted === before.booted) return
@@ -31,6 +32,6 @@ export function playSharedReplay({ replay }: JsonObject): boolean {
   closePane("dock")
   showSheet("diagram")
   seek(micros(from))
-  pace(true, speed)
+  pace(!matchMedia("(prefers-reduced-motion: reduce)").matches, speed)
   return true
 }

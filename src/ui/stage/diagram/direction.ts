@@ -58,6 +58,10 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
   }
 }
 
+/** Whether a part is one of the few that are drawn, and so what the diagram is about. */
+export const isSubject = ({ parts }: Pick<Display, "parts">, part: DiagramPart): boolean =>
+  parts.includes(part) && parts.length < diagramParts.length / 2
+
 interface DirectionState {
   readonly bySource: Readonly<Partial<Record<Source, Direction | undefined>>>
   /** The user has asked for the whole cluster, whatever the other sources say. */

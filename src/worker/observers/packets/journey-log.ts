@@ -22,12 +22,15 @@ export interface FollowedRequest {
   /** The name that a Pod could not resolve. */
   readonly name?: string | undefined
   readonly outcome: Journey["outcome"]
+  /** When its client gave up or was answered. Until then, when it was sent. */
+  readonly endedAt: Micros
 }
 
-interface Entry extends Omit<FollowedRequest, "trace" | "outcome"> {
+interface Entry extends Omit<FollowedRequest, "trace" | "outcome" | "endedAt"> {
   trace: ConnectionTrace | undefined
   /** What the client has made of it. */
-  verdict?: "served" | "lost"
+  verdict?: "served" | "lost" | "unknown"
+  concludedAt?: Micros
 }
 
 /** The requests of one sender that are followed in a second of the viewer's time. All Pods count as one sender. */
@@ -37,8 +40,8 @@ const burstMax = 4
 const entriesMax = 160
 /** After this long without a reader, as in a hidden tab, no more requests are followed. */
 const unreadSpanMax = seconds(10)
-/** No client of the page waits longer, apart from a command without a timeout. */
-const timeout = seconds(35)
+/** How long a request is followed. Both are longer than the timeouts of the users, the browser and a connection. */
+const timeouts = { terminal: seconds(135), other: seconds(35) }
 
 /** Whether it has failed in a way that its client is told of. After any other, it waits, and may send its packet again. */
 export const isReported = ({ state, failure }: ConnectionTrace): boolean =>
@@ -90,11 +93,12 @@ export class JourneyLog {
   }
 
   /** A client has accepted an answer, or has given up. */
-  conclude(client: ActorId, tag: string, verdict: "served" | "lost"): void {
+  conclude(now: Micros, client: ActorId, tag: string, verdict: NonNullable<Entry["verdict"]>): void {
     const key = `${client} ${tag}`
     const entry = this.#open.get(key)
     if (!entry) return
     entry.verdict = verdict
+    entry.concludedAt = now
     this.#end(key, entry)
   }
 
@@ -105,9 +109,9 @@ export class JourneyLog {
   }
 
   /** Notices the timeouts of commands, of the browser and of programs in containers. */
-  onEvent(client: ActorId, body: Body): void {
-    if (body.type === "network/late") this.conclude(client, String(body.id), "lost")
-    else if (body.type === "request/late") this.conclude(client, `request/${body.process}`, "lost")
+  onEvent(now: Micros, client: ActorId, body: Body): void {
+    if (body.type === "network/late") this.conclude(now, client, String(body.id), "lost")
+    else if (body.type === "request/late") this.conclude(now, client, `request/${body.process}`, "lost")
   }
 
   /** The requests that have ended since the last call, and those that are waiting somewhere, oldest first. */
@@ -117,10 +121,16 @@ export class JourneyLog {
     for (const [key, entry] of this.#open) {
       // The users' client has its own rules, and always concludes.
       const isOver = entry.sender.type !== "users" && outcomeOf(entry) !== "unknown"
-      if (isOver || now - entry.sentAt > timeout) this.#end(key, entry)
-      else if (entry.trace?.state !== "travelling") waiting.push({ ...entry, outcome: "waiting" })
+      if (isOver || now - entry.sentAt > timeouts[entry.sender.type === "terminal" ? "terminal" : "other"])
+        this.#end(key, entry)
+      else if (entry.trace?.state !== "travelling" || entry.trace.attempts > 1)
+        waiting.push({ ...entry, outcome: "waiting", endedAt: entry.sentAt })
     }
-    const ended = this.#ended.map((entry): FollowedRequest => ({ ...entry, outcome: outcomeOf(entry) }))
+    const ended = this.#ended.map((entry): FollowedRequest => ({
+      ...entry,
+      outcome: outcomeOf(entry),
+      endedAt: entry.concludedAt ?? entry.trace?.answeredAt ?? entry.sentAt,
+    }))
     this.#ended = []
     return [...ended, ...waiting].toSorted((a, b) => a.id - b.id)
   }

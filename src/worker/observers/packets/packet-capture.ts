@@ -161,12 +161,12 @@ export class PacketCapture implements PacketTap {
 
   concluded({ now, self }: Context, flow: string, number: number, verdict: Verdict): void {
     if (verdict === "unresolved") this.journeys?.addUnsent(now, { type: "users", flow })
-    else this.journeys?.conclude(self, `${flow}/${number}`, verdict)
+    else this.journeys?.conclude(now, self, `${flow}/${number}`, verdict === "retried" ? "unknown" : verdict)
   }
 
   arrived(event: Event, host: Host, actor: Actor | undefined): void {
     const { body } = event
-    this.journeys?.onEvent(event.to, body)
+    this.journeys?.onEvent(event.at, event.to, body)
     this.#isFollowed = event.followed
     if (event.followed && actor && sessionMessages.has(body.type)) remember(this.#sessions, actor.id, true)
     if (this.#inFlight.size === 0 && this.#serving.size === 0 && this.#probes.size === 0 && !("passage" in body)) return

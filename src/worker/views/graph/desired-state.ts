@@ -4,7 +4,7 @@ import { groupBy } from "../../../core/base/group.ts"
 import { parseInstant } from "../../../core/base/instant.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { GraphObject, Slot } from "../../protocol/diagram.ts"
-import type { ObjectIndex } from "./object-index.ts"
+import { podKey, type ObjectIndex } from "./object-index.ts"
 import { shortImage } from "./replicas.ts"
 
 /** How long a Pod counts as new, so that a reader can still see who started it. */
@@ -23,7 +23,7 @@ const isActive = ({ metadata, status }: Pod): boolean =>
 const createdAt = (index: ObjectIndex, key: string): number =>
   parseInstant(index.all.get(key)?.metadata.creationTimestamp ?? "") ?? 0
 
-/** Gives each controller a slot for each of its active Pods, oldest first. `instant` is the time of day. */
+/** Gives each controller a slot for each of its active Pods, oldest first, if all of them have a card. `instant` is the time of day. */
 export function withSlots(
   objects: readonly GraphObject[],
   index: ObjectIndex,
@@ -32,6 +32,9 @@ export function withSlots(
   const owned = objects
     .filter(({ key, pod }) => pod && isActive(index.all.get(key) as Pod))
     .flatMap((pod) => index.ancestry(pod.key).map((owner) => ({ owner, pod })))
+  const drawn = new Set(objects.map(({ key }) => key))
+  const undrawn = index.pods.filter((pod) => isActive(pod) && !drawn.has(podKey(pod)))
+  const incomplete = new Set(undrawn.flatMap((pod) => index.ancestry(podKey(pod))))
   const podsOf = groupBy(owned, ({ owner }) => owner)
   const slotOf = (owner: string, { key, look, version }: GraphObject): Slot => {
     const created = createdAt(index, key)
@@ -40,7 +43,7 @@ export function withSlots(
     return { pod: key, look, version, ...(isNew && { isNew }) }
   }
   return objects.map((object) =>
-    object.wanted === undefined
+    object.wanted === undefined || incomplete.has(object.key)
       ? object
       : { ...object, slots: (podsOf.get(object.key) ?? []).map(({ pod }) => slotOf(object.key, pod)) },
   )

@@ -1,46 +1,71 @@
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
-import type { ConnectionTrace } from "../../observers/packets/connection-trace.ts"
 import { isReported, type FollowedRequest } from "../../observers/packets/journey-log.ts"
 import { nodeOfPort, type Journey, type Loss } from "../../protocol/visits.ts"
+import { podDependencies } from "../graph/pod-dependencies.ts"
 
-/** How long a place stays marked after a lost request was sent: at most, and if later ones have got through. */
-const spans = { max: seconds(12), ifRecovered: seconds(3) }
-const lossesMax = 12
+/** How long a place stays marked after a loss. The mark goes sooner once requests get through there again. */
+const spans = { usual: seconds(10), ifRecovered: seconds(3) }
+const lossesMax = 24
 
-function failureOf(trace: ConnectionTrace | undefined): Loss["failure"] {
+function failureOf({ trace }: FollowedRequest): Loss["failure"] {
   if (!trace) return "unresolved"
   if (trace.state === "answered") return trace.reply?.isError ? "error" : "silence"
   return isReported(trace) ? "refused" : "silence"
 }
 
-/** The stops at which requests were lost in the last seconds. */
-export class RecentLosses {
-  readonly #byStop = new Map<string, { readonly loss: Loss; readonly at: Micros; hasRecovered?: true }>()
+/** A name that is not written in the Pod may be the value of one of its Secrets. */
+const mayBeSecret = (pod: Pod, name: string): boolean =>
+  podDependencies(pod).some(({ kind }) => kind === "Secret") && !JSON.stringify(pod.spec).includes(name)
 
-  add({ source, stops, outcome, sentAt }: Journey, request: FollowedRequest | undefined): void {
-    const passed = outcome === "served" ? [source, ...stops, ...stops.flatMap((stop) => nodeOfPort(stop) ?? [])] : []
-    // A name works again once a call of that Pod has reached the Service of that name.
-    const names = stops
-      .filter((stop) => outcome === "served" && stop.startsWith("services/"))
-      .map((stop) => stop.split("/")[2])
-    for (const stop of [...passed, ...names.map((name) => `${source} ${name}`)]) {
-      const entry = this.#byStop.get(stop)
-      if (entry) entry.hasRecovered = true
-    }
-    const name = request?.name
-    const end = name === undefined ? (stops.at(-1) ?? source) : `${source} ${name}`
-    const known = this.#byStop.get(end)?.loss
-    if (outcome !== "lost" || (!known && this.#byStop.size >= lossesMax)) return
-    // The first request's way stays, so that the mark does not jump between the ways to one stop.
-    this.#byStop.set(end, {
-      loss: { source, stops, ...known, failure: failureOf(request?.trace), ...(name && { name }) },
-      at: sentAt,
-    })
+/** What a lost request may tell. `caller` is the Pod that sent it, if any. */
+export function lossOf(
+  { source, stops }: Journey,
+  request: FollowedRequest,
+  caller: Pod | undefined,
+  withCauses: boolean,
+): Loss {
+  const failure = failureOf(request)
+  if (failure === "unresolved" && !withCauses) return { source, stops, failure: "failed" }
+  const { name } = request
+  return { source, stops, failure, ...(name && caller && !mayBeSecret(caller, name) && { name }) }
+}
+
+interface Entry {
+  readonly loss: Loss
+  readonly at: Micros
+  hasRecovered?: true
+}
+
+/** Whether a served request shows that the place of a loss works again. */
+function disproves({ source, stops }: Journey, loss: Loss): boolean {
+  const end = loss.stops.at(-1)
+  if (end !== undefined) return stops.some((stop) => stop === end || nodeOfPort(stop) === end)
+  const service = loss.name?.split(".")[0]
+  return source === loss.source && (service === undefined || stops.some((stop) => stop.endsWith(`/${service}`)))
+}
+
+/** The places at which each source has lost requests in the last seconds. */
+export class RecentLosses {
+  readonly #entries = new Map<string, Entry>()
+
+  addServed(journey: Journey): void {
+    for (const entry of this.#entries.values()) if (disproves(journey, entry.loss)) entry.hasRecovered = true
   }
 
+  add(loss: Loss, at: Micros): void {
+    const key = [loss.source, loss.stops.at(-1), loss.name].join(" ")
+    const known = this.#entries.get(key)?.loss
+    if (!known && this.#entries.size >= lossesMax) return
+    // The first request's way stays, so that the mark does not jump between the ways to one stop.
+    this.#entries.set(key, { loss: { ...loss, stops: known?.stops ?? loss.stops }, at })
+  }
+
+  /** At a high speed, marks last longer, so that they can still be seen. */
   at(now: Micros, speed: number): readonly Loss[] {
-    for (const [stop, { at, hasRecovered }] of this.#byStop)
-      if (now - at > (hasRecovered ? spans.ifRecovered : spans.max) * Math.max(1, speed / 8)) this.#byStop.delete(stop)
-    return [...this.#byStop.values()].map(({ loss }) => loss)
+    for (const [key, { at, hasRecovered }] of this.#entries)
+      if (now - at > (hasRecovered ? spans.ifRecovered : spans.usual) * Math.max(1, speed / 8))
+        this.#entries.delete(key)
+    return [...this.#entries.values()].map(({ loss }) => loss)
   }
 }

@@ -82,13 +82,13 @@ function wayOfFlow({ book: bookOf, unhealthy }: Surroundings, { target }: FlowSt
 
 const lastSentAtOf = (now: Micros, { stopped, dueAt }: FlowState): number => (stopped ? dueAt : now)
 
-/** Flows with the same target are one group of users. Stopped ones count while nothing much later has run. */
+/** Flows with the same target are one group of users. A group that has stopped stays until another has run for a while. */
 function usersIn(surroundings: Surroundings): readonly Sending[] {
   const { now } = surroundings.kernel
   const all = Object.values(clientOf(surroundings.kernel)?.flows ?? {})
   const lastSentAt = Math.max(...all.map((flow) => lastSentAtOf(now, flow)))
-  const recent = all.filter((flow) => lastSentAt - lastSentAtOf(now, flow) < quietSpan)
-  const groups = [...groupBy(recent, ({ spec }) => spec.target).values()]
+  const isRecent = (flow: FlowState): boolean => lastSentAt - lastSentAtOf(now, flow) < quietSpan
+  const groups = [...groupBy(all, ({ spec }) => spec.target).values()].filter((flows) => flows.some(isRecent))
   const merged =
     groups.length > groupsMax ? [...groups.slice(0, groupsMax - 1), groups.slice(groupsMax - 1).flat()] : groups
   return merged.flatMap((flows, index): Sending | [] => {
@@ -105,7 +105,7 @@ function usersIn(surroundings: Surroundings): readonly Sending[] {
       type: "users",
       target: [...new Set(flows.map(({ spec }) => spec.entrance?.host || spec.target))].join(", "),
       rate: sum(({ stopped, spec }) => (stopped ? 0 : spec.rate)),
-      way: wayOfFlow(surroundings, first),
+      way: wayOfFlow(surroundings, flows.find(({ stopped }) => !stopped) ?? first),
       tally,
       lost: lostOf(latest, tally),
       ...(latest.unresolved > 0 && { hasFailedLookups: true }),

@@ -131,6 +131,49 @@ describe("the users' requests", () => {
   })
 })
 
+describe("a loss", () => {
+  test("is marked when a long timeout ends", () => {
+    const { cluster, watch } = watched()
+    cluster.sendToHost("node-1", { type: "host/crash" })
+    cluster.start("curl -m 20 node-1:30080")
+    expect(watch(19).losses).toEqual([])
+    const { losses, tallies } = watch(2)
+    expect(losses).toEqual([{ source: "terminal", stops: ["port:node-1:30080"], failure: "silence" }])
+    expect(tallies).toEqual({ terminal: { served: 0, lost: 1 } })
+  })
+
+  test.each([
+    [true, "unresolved"],
+    [false, "failed"],
+  ])("at the DNS lookup, if causes are shown (%s), is called %s", (withCauses, failure) => {
+    const { send, watch } = watched({ withCauses })
+    send("missing", 4)
+    expect(watch(2).losses).toEqual([{ source: "users", stops: [], failure }])
+  })
+
+  test("names what a Pod cannot resolve, unless that may come from a Secret", () => {
+    const { cluster, watch, pods } = watched()
+    const lookUp = () => {
+      cluster.command(`kubectl exec ${pods().at(-1)?.name} -- curl hidden-host`)
+      return watch(1).losses.map(({ failure, name }) => [failure, name])
+    }
+    expect(lookUp()).toEqual([["unresolved", "hidden-host"]])
+    cluster.command("kubectl create secret generic db --from-literal=host=hidden-host")
+    cluster.command("kubectl set env deployment/web --from=secret/db")
+    watch(15)
+    expect(lookUp()).toEqual([["unresolved", undefined]])
+  })
+})
+
+test("a controller whose Pods are hidden has no slots", () => {
+  const objects = new ObjectTracker(booted.kernel.setup.epochMicros)
+  objects.replaceAll(etcdSnapshot(booted.kernel)?.changes ?? [])
+  const key = "deployments/kube-system/coredns"
+  const graph = viewGraph(objects, ["kube-system"], {}, { include: [key] })
+  const { wanted, slots } = graph.objects.find((object) => object.key === key) ?? {}
+  expect([wanted, slots]).toEqual([2, undefined])
+})
+
 describe("the way in", () => {
   test("is a node's port, then the Service's rules", () => {
     const { cluster, watch, journeys, pods } = watched()

@@ -1,3 +1,4 @@
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { withoutPort, type WebRequest } from "../../../machine/net/web.ts"
 import { JourneyLog, type FollowedRequest } from "../../observers/packets/journey-log.ts"
@@ -7,7 +8,7 @@ import type { Entrance, Journey } from "../../protocol/visits.ts"
 import { ObjectIndex } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { AddressBook } from "./address-book.ts"
-import { RecentLosses } from "./losses.ts"
+import { lossOf, RecentLosses } from "./losses.ts"
 import { sourcesIn, type Sending, type TerminalRequests } from "./sources.ts"
 import { stopsOf } from "./stops.ts"
 import { unhealthyNodesIn } from "./ways.ts"
@@ -35,8 +36,8 @@ export class VisitFeed {
   #log = new JourneyLog()
   #terminal: TerminalRequests | undefined
   #index: { readonly objects: ObjectTracker; readonly version: number; readonly value: ObjectIndex } | undefined
-  /** The last stop of each waiting request, as it was sent. */
-  #waiting = new Map<number, string>()
+  /** The waiting requests, as the page has them. */
+  #waiting = new Map<number, Journey>()
   #losses = new RecentLosses()
 
   take(kernel: Kernel, objects: ObjectTracker, { shows, withCauses, speed }: VisitOptions): VisitUpdate {
@@ -48,13 +49,17 @@ export class VisitFeed {
     for (const request of requests) if (request.sender.type === "terminal") this.#countCommand(request)
     const unhealthy = shows === "journeys" ? unhealthyNodesIn(kernel) : () => []
     const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
+    const followed = requests.flatMap((request) => {
+      const journey = journeyOf(request, sources, book())
+      return journey ? { request, journey } : []
+    })
+    for (const { request, journey } of followed) {
+      const caller = objects.all.get(journey.source) as Pod | undefined
+      if (journey.outcome === "served") this.#losses.addServed(journey)
+      if (journey.outcome === "lost") this.#losses.add(lossOf(journey, request, caller, withCauses), request.endedAt)
+    }
     const waiting = this.#waiting
-    const journeys = this.#changed(requests.flatMap((request) => journeyOf(request, sources, book()) ?? []))
-    for (const journey of journeys)
-      this.#losses.add(
-        journey,
-        requests.find(({ id }) => id === journey.id),
-      )
+    const journeys = this.#changed(followed.map(({ journey }) => journey))
     const showsWays = shows !== "outcomes"
     return {
       visits: {
@@ -79,13 +84,13 @@ export class VisitFeed {
   close(): void {
     if (this.#kernel?.tap instanceof PacketCapture) this.#kernel.tap.journeys = undefined
     this.#log = new JourneyLog()
+    this.#terminal = undefined
     this.#waiting.clear()
     this.#losses = new RecentLosses()
   }
 
   #follow(kernel: Kernel, isOn: boolean): void {
     // A seek replaces the kernel.
-    if (kernel !== this.#kernel) this.#terminal = undefined
     if (kernel !== this.#kernel || !isOn) this.close()
     this.#kernel = kernel
     // The packets of a cluster in two workers cannot be followed.
@@ -107,21 +112,26 @@ export class VisitFeed {
     const host = withoutPort((payload as Partial<WebRequest>).host ?? to.address)
     const before = this.#terminal
     const isSame = before?.destination.host === host && before.destination.port === to.port
+    // A command that hangs must not displace a later one on every frame.
+    if (before && !isSame && sentAt < before.lastSentAt) return
     const { served, lost } = isSame ? before.tally : { served: 0, lost: 0 }
     this.#terminal = {
       destination: { addresses: [to.address], port: to.port, host },
       tally: { served: served + Number(outcome === "served"), lost: lost + Number(outcome === "lost") },
-      hasFailed: outcome === "lost",
-      lastSentAt: sentAt,
+      hasFailed: outcome === "waiting" ? isSame && before.hasFailed : outcome === "lost",
+      lastSentAt: before && before.lastSentAt > sentAt ? before.lastSentAt : sentAt,
     }
   }
 
-  /** Leaves out those that still wait at the same stop. */
+  /** Leaves out those that still wait at the same stop, and ends those whose sender has gone. */
   #changed(journeys: readonly Journey[]): readonly Journey[] {
     const before = this.#waiting
-    const waiting = journeys.filter(({ outcome }) => outcome === "waiting")
-    this.#waiting = new Map(waiting.map(({ id, stops }) => [id, stops.at(-1) ?? ""]))
-    return journeys.filter(({ id }) => !this.#waiting.has(id) || this.#waiting.get(id) !== before.get(id))
+    this.#waiting = new Map(journeys.filter(({ outcome }) => outcome === "waiting").map((each) => [each.id, each]))
+    const isNews = ({ id, outcome, stops }: Journey): boolean =>
+      outcome !== "waiting" || !before.has(id) || before.get(id)?.stops.at(-1) !== stops.at(-1)
+    const ids = new Set(journeys.map(({ id }) => id))
+    const orphans = [...before.values()].filter(({ id }) => !ids.has(id))
+    return [...journeys.filter(isNews), ...orphans.map((each): Journey => ({ ...each, outcome: "unknown" }))]
   }
 }
 

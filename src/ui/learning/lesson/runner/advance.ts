@@ -4,6 +4,7 @@ import { isStepDoneFor } from "../../../../teaching/lessons/done-for.ts"
 import {
   finishStep,
   goalsAt,
+  groupAt,
   isTask,
   isAtEnd,
   verdictIn,
@@ -86,24 +87,26 @@ export function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): v
   const goals = goalsAt(lesson, step)
   if (goals.length === 0) return
   const isAttack = lesson.steps[step]?.type === "attack"
-  const goalsThatAre = (
+  const ownGoalsThatAre = (
     expected: ScenarioRunView["goals"][number]["state"],
     { scenarioRun }: Pick<World, "scenarioRun">,
   ): readonly string[] =>
     goals.filter((goal) => scenarioRun?.goals.some(({ name, state }) => name === goal && state === expected))
   /** An attack goes on after a failure, so that its report is complete. */
   const hasFailed = (state: Pick<World, "scenarioRun">): boolean => {
-    const failed = goalsThatAre("failed", state).length
-    return failed > 0 && (!isAttack || failed + goalsThatAre("passed", state).length === goals.length)
+    const failed = ownGoalsThatAre("failed", state).length
+    return failed > 0 && (!isAttack || failed + ownGoalsThatAre("passed", state).length === goals.length)
   }
   const now = world.getState()
   if (hasFailed(now) && !hasFailed(before)) {
-    for (const goal of goalsThatAre("failed", now))
+    for (const goal of ownGoalsThatAre("failed", now))
       emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: false })
     // Pause after a failure, so that the learner has time to think.
     pace(false, 1)
-  } else if (goalsThatAre("passed", now).length === goals.length) {
-    for (const goal of goals) emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: true })
+  } else if (ownGoalsThatAre("passed", now).length === goals.length) {
+    const doneFor = groupAt(lesson, step).some((index) => isStepDoneFor(lessonRecordOf(lesson), index))
+    for (const goal of goals)
+      emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: true, ...(doneFor && { doneFor }) })
     setUnseenGoal(settings.getState().sheet !== "lesson")
     if (isAttack || now.speed === goalWaitSpeed) pace(true, 1)
     void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))

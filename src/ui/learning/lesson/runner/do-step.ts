@@ -2,7 +2,7 @@
 import { micros, minutes } from "../../../../core/base/time.ts"
 import type { ExperimentStep, Lesson } from "../../../../teaching/lessons/contract.ts"
 import { doneForAnswer, withDoneFor } from "../../../../teaching/lessons/done-for.ts"
-import { goalsAt, isRequirement, waiting } from "../../../../teaching/lessons/lesson-state.ts"
+import { goalsAt, groupAt, isRequirement, waiting } from "../../../../teaching/lessons/lesson-state.ts"
 import { landingAt, ownMarks } from "../../../../teaching/lessons/rewind.ts"
 import { stepIds } from "../../../../teaching/lessons/step-ids.ts"
 import { taskIdOf } from "../../../../teaching/lessons/unaided.ts"
@@ -75,8 +75,9 @@ async function playSolutions(lesson: Lesson, position: number, player: SolutionP
     await player.waitFor(() => world.getState().now >= to, goalTimeout)
   }
   const unmet = solutions.filter(({ goal }) => !passed.includes(goal))
-  // All at once, because the code of one requirement may also meet the next.
-  for (const solution of unmet) markDoneFor(lesson, solution.position)
+  // All at once, also those without code, because the code of one requirement may meet another.
+  for (const index of groupAt(lesson, position))
+    if (!passed.includes(taskGoalAt(lesson, index) ?? "")) markDoneFor(lesson, index)
   for (const solution of unmet) await player.play(solution)
   return unmet.map(({ goal }) => goal)
 }
@@ -99,6 +100,11 @@ function markDoneFor(lesson: Lesson, position: number): void {
   if (record.earned?.[task] === record.cluster) return
   setLessonRecord(lesson.id, { doneFor: withDoneFor(record, task) })
   sendToScenario({ type: "play/answer", ...doneForAnswer(task) })
+}
+
+function taskGoalAt({ steps }: Lesson, position: number): string | undefined {
+  const step = steps[position]
+  return step?.type === "check" ? step.goal : undefined
 }
 
 const hasFailed = (lesson: Lesson, position: number): boolean =>

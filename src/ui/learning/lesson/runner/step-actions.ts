@@ -13,6 +13,7 @@ import { world } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { countRestart, setWatched, stopDoing } from "../lesson-store.ts"
 import { advance, resendAnswers } from "./advance.ts"
+import { isStepDoneFor } from "../../../../teaching/lessons/done-for.ts"
 import { currentStep, goalsThatAre, isTimed, lessonRecordOf, isHere } from "./position.ts"
 import type { Attack, Lesson } from "../../../../teaching/lessons/contract.ts"
 import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
@@ -30,7 +31,8 @@ export function submitPrediction(lesson: Lesson, step: number, answer: string): 
 export function submitExperiment(lesson: Lesson, step: number, values: SettingValues): void {
   const experiment = lesson.steps[step]
   if (experiment?.type !== "experiment" || currentStep(lesson) !== experiment || !isHere(lesson)) return
-  emitHostEvent({ type: "check", lesson: lesson.id, goal: experiment.id, passed: true })
+  const doneFor = isStepDoneFor(lessonRecordOf(lesson), step)
+  emitHostEvent({ type: "check", lesson: lesson.id, goal: experiment.id, passed: true, ...(doneFor && { doneFor }) })
   void advance(lesson, guess(lesson, lessonRecordOf(lesson).walk, step, writeAnswer(experiment, values)))
 }
 

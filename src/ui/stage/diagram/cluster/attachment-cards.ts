@@ -17,7 +17,7 @@ export const attachmentGap = 22
 export function attachmentCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
   const picked = [...withRole(facts, "attachment"), ...withRole(facts, "volume")].filter(({ object }) => {
     const part = partOf(object)
-    return (part === "config" || part === "storage") && sheet.isPicked(part)
+    return (part === "config" || part === "storage") && sheet.isSubject(part)
   })
   const { shown } = summarise(facts, picked)
   const isBrief = shown.length > detailedMax

@@ -38,13 +38,13 @@ export function flowOf(sheet: Sheet, facts: ClusterFacts, { hasOneRowOfNodes, ha
   const canBand = hasOneRowOfNodes && sheet.shows("services") && others.length === 0 && !hasRoutes
   const hasPorts = sheet.shows("entrances") && ports.some((port) => port.service === service && isInUse(port))
   const knocksAtNode =
-    sheet.isPicked("entrances") && facts.hosts.some(({ name, role }) => role === "worker" && reached.has(name))
-  const band = canBand && (hasPorts || knocksAtNode || sheet.isPicked("agents")) ? service : undefined
+    sheet.isSubject("entrances") && facts.hosts.some(({ name, role }) => role === "worker" && reached.has(name))
+  const band = canBand && (hasPorts || knocksAtNode || sheet.isSubject("agents")) ? service : undefined
 
   const isShown = (entrance: Entrance): boolean => {
     if (entrance.type === "tunnel") return true
     if (entrance.type === "balancer")
-      return reached.has(entrance.id) || (sheet.isPicked("entrances") && facts.appearances.has(entrance.service))
+      return reached.has(entrance.id) || (sheet.isSubject("entrances") && facts.appearances.has(entrance.service))
     return band ? entrance.service === band : isEntered(entrance)
   }
   const entrances = sheet.shows("entrances") ? visits.entrances.filter(isShown) : []

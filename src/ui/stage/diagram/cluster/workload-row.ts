@@ -40,7 +40,7 @@ interface Item {
 /** The Pods that have no node, and workloads with the ReplicaSets or Jobs that they own. Returns the height. */
 export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const lineGap = Math.min(10, sheet.density.cardGap + 2)
-  const gap = sheet.isPicked("config") || sheet.isPicked("storage") ? attachmentGap : lineGap
+  const gap = sheet.isSubject("config") || sheet.isSubject("storage") ? attachmentGap : lineGap
   const lines = wrap(workloadItems(sheet, facts, area.width), area.width, gap)
   const leftOf = (line: readonly Item[]): number => {
     const free = area.width - lineWidth(line, gap)

@@ -1,6 +1,6 @@
 import type { Text } from "../../../../messages/format.ts"
 import { diagramParts, type DiagramPart } from "../../../../world/scenarios/direction.ts"
-import type { Display } from "../direction.ts"
+import { isSubject, type Display } from "../direction.ts"
 import type { Rect, Size } from "../rect.ts"
 import type { Card } from "./content.ts"
 import type { Density } from "./density.ts"
@@ -73,6 +73,10 @@ export class Sheet {
   /** Whether a lesson or the user has picked this part, rather than showing everything. */
   isPicked(part: DiagramPart): boolean {
     return this.shows(part) && this.display.parts.length < diagramParts.length
+  }
+
+  isSubject(part: DiagramPart): boolean {
+    return isSubject(this.display, part)
   }
 
   /** Whether to draw a detail of this part. Unless the part was picked, it is dropped after `lastLevel`. */

@@ -18,6 +18,20 @@ const pixelsPerMilli = 0.26
 const travelMillis = { min: 450, max: 1_100 }
 const endMillis = { served: 220, lost: 1_100, unknown: 300 }
 
+/** All dots move in the same steps, so that the browser draws no frame between them. */
+const stepMillis = 1_000 / 30
+
+function animate(element: HTMLElement, keyframes: Keyframe[], millis: number, delayMillis = 0): Animation {
+  const steps = Math.ceil(millis / stepMillis)
+  const animation = element.animate(keyframes, {
+    duration: steps * stepMillis,
+    easing: `steps(${steps})`,
+    fill: "forwards",
+  })
+  animation.startTime = Math.floor((Number(document.timeline.currentTime) + delayMillis) / stepMillis) * stepMillis
+  return animation
+}
+
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
 
 /** Waiting requests stand side by side, so that a queue is seen to grow. */
@@ -72,7 +86,7 @@ export class Dots {
       offset: (distances[i] ?? 0) / length,
     }))
     const duration = Math.min(travelMillis.max, Math.max(travelMillis.min, length / pixelsPerMilli))
-    const { finished } = element.animate(keyframes, { duration, delay, fill: "forwards" })
+    const { finished } = animate(element, keyframes, duration, delay)
     return { element, end, lastStop: journey.stops.at(-1), arrival: finished }
   }
 }
@@ -82,8 +96,7 @@ function settle({ element, end }: Dot, { id, outcome }: Journey): void {
   const hasWaited = element.dataset["outcome"] === "waiting"
   element.dataset["outcome"] = outcome
   const queued = placeInQueue(end, id)
-  if (outcome === "waiting")
-    return void element.animate([{ transform: at(queued) }], { duration: 150, fill: "forwards" })
+  if (outcome === "waiting") return void animate(element, [{ transform: at(end) }, { transform: at(queued) }], 150)
   const from = hasWaited ? queued : end
   const to = outcome === "lost" ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - 26 } : { ...from, y: end.y + 6 }
   const keyframes = [
@@ -91,7 +104,7 @@ function settle({ element, end }: Dot, { id, outcome }: Journey): void {
     { opacity: 1, offset: outcome === "lost" ? 0.6 : 0 },
     { transform: `${at(to)} scale(${outcome === "lost" ? 1 : 0.3})`, opacity: 0 },
   ]
-  const { finished } = element.animate(keyframes, { duration: endMillis[outcome], easing: "ease-out" })
+  const { finished } = animate(element, keyframes, endMillis[outcome])
   void finished.then(() => element.remove(), ignoreCancellation)
 }
 

@@ -32,12 +32,12 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
   const showsTarget = (source: Source): boolean =>
     source.type === "users"
       ? hasGroups
-      : isCounted(source) && (sheet.isPicked("entrances") || source.type === "terminal")
+      : isCounted(source) && (sheet.isSubject("entrances") || source.type === "terminal")
   // Beside the visitors, the learner's own requests need no counts: the browser and the terminal show each outcome.
   const isCounted = ({ type }: Source): boolean => type === "users" || sources.every((each) => each.type !== "users")
   const widthMax = Math.min(width, Math.max(widthMin, width / sources.filter(isCounted).length - density.gap))
   // Groups of users are there to be compared, so their counts are large, and on a line of their own.
-  const isScore = hasGroups && sheet.isPicked("users") && density.level < level.dense
+  const isScore = hasGroups && sheet.isSubject("users") && density.level < level.dense
   const countSize = isScore ? scoreSize : size
   const cardOf = (source: Source): Card => {
     const { id, type, target, rate, lost, hasFailedLookups } = source
@@ -46,7 +46,7 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
     const title = row(
       phrase(icon(icons[type], 16), text(name, isCounted(source) ? "name" : "plain", size)),
       showsTarget(source) && phrase(text(target, "label", density.small)),
-      (hasGroups || !sheet.isPicked("users")) && phrase(text(pace, "muted", density.small)),
+      (hasGroups || !sheet.isSubject("users")) && phrase(text(pace, "muted", density.small)),
     )
     const counts = row(
       ...(isCounted(source) ? (["served", "lost"] as const) : []).map((outcome) => {
@@ -73,7 +73,7 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
       ],
     }
   }
-  const isAskedFor = isNamed(named, "users") || (sources.length === 0 && sheet.isPicked("users"))
+  const isAskedFor = isNamed(named, "users") || (sources.length === 0 && sheet.isSubject("users"))
   const isAbsent = machine !== undefined && isAskedFor && !sources.some(({ id }) => id === "users")
   return [...(isAbsent ? [absentUsers(sheet, size)] : []), ...sources.map(cardOf)]
 }
