@@ -379,8 +379,9 @@ export const views = {
     refused: "refused",
     silence: "no answer",
     error: "error",
-    unresolved: "name not found",
-    named: "{{name}}: name not found",
+    unresolved: "DNS lookup failed",
+    failed: "failed",
+    named: "cannot resolve {{name}}",
   },
   slots: {
     wanted: "{{number}} wanted",

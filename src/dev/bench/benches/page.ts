@@ -124,14 +124,14 @@ const longestTask: Bench = {
 
 const fortyPods: Bench = {
   id: "page-40-pods",
-  title: "Longest Orrery page task: 40 Pods with traffic",
+  title: "Longest Orrery page task: 40 Pods, 100 requests a second",
   unit: "ms",
   aim: { atMost: 50 },
   run: () =>
     withPage(async (page, browser, url) => {
       const cluster = await EngineDriver.open(page, url)
       await cluster.run("kubectl create deploy web --image=nginx --replicas=40; kubectl expose deploy web --port=80")
-      await cluster.sendTraffic("web")
+      await cluster.sendTraffic("web", 100)
       await cluster.send({ type: "pace", playing: true, speed: 1 })
       return traceTasks(page, browser, url)
     }),

@@ -154,7 +154,7 @@ describe("a loss", () => {
   test("names what a Pod cannot resolve, unless that may come from a Secret", () => {
     const { cluster, watch, pods } = watched()
     const lookUp = () => {
-      cluster.command(`kubectl exec ${pods().at(-1)?.name} -- curl hidden-host`)
+      cluster.command(`kubectl exec ${pods().at(-1)?.name} -- getent hosts hidden-host`)
       return watch(1).losses.map(({ failure, name }) => [failure, name])
     }
     expect(lookUp()).toEqual([["unresolved", "hidden-host"]])

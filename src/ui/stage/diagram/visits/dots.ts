@@ -18,18 +18,10 @@ const pixelsPerMilli = 0.26
 const travelMillis = { min: 450, max: 1_100 }
 const endMillis = { served: 220, lost: 1_100, unknown: 300 }
 
-/** All dots move in the same steps, so that the browser draws no frame between them. */
-const stepMillis = 1_000 / 30
-
-function animate(element: HTMLElement, keyframes: Keyframe[], millis: number, delayMillis = 0): Animation {
-  const steps = Math.ceil(millis / stepMillis)
-  const animation = element.animate(keyframes, {
-    duration: steps * stepMillis,
-    easing: `steps(${steps})`,
-    fill: "forwards",
-  })
-  animation.startTime = Math.floor((Number(document.timeline.currentTime) + delayMillis) / stepMillis) * stepMillis
-  return animation
+/** The compositor cannot run two animations of one element, so the earlier one is cancelled. */
+function animate(element: HTMLElement, keyframes: Keyframe[], duration: number, delay = 0): Animation {
+  for (const earlier of element.getAnimations()) earlier.cancel()
+  return element.animate(keyframes, { duration, delay, fill: "forwards" })
 }
 
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
@@ -96,7 +88,15 @@ function settle({ element, end }: Dot, { id, outcome }: Journey): void {
   const hasWaited = element.dataset["outcome"] === "waiting"
   element.dataset["outcome"] = outcome
   const queued = placeInQueue(end, id)
-  if (outcome === "waiting") return void animate(element, [{ transform: at(end) }, { transform: at(queued) }], 150)
+  if (outcome === "waiting")
+    return void animate(
+      element,
+      [
+        { transform: at(end), opacity: 1 },
+        { transform: at(queued), opacity: 1 },
+      ],
+      150,
+    )
   const from = hasWaited ? queued : end
   const to = outcome === "lost" ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - 26 } : { ...from, y: end.y + 6 }
   const keyframes = [
