@@ -388,6 +388,7 @@ export const views = {
     ready: "{{number}} ready",
     starting: "{{number}} starting",
     notReady: "{{number}} not ready",
+    unscheduled: "{{number}} without a node",
     failing: "{{number}} failing",
     unreachable: "{{number}} unreachable",
     missing: "{{number}} missing",

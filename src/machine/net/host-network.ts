@@ -1,7 +1,7 @@
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { Table } from "../../core/base/table.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { Context } from "../../core/sim/types.ts"
+import type { ActorId, Context } from "../../core/sim/types.ts"
 import { blockOf, isGuarded, noTables, numberOf, type Block, type Protocol, type Tables } from "./netfilter.ts"
 import { fabricOf, type Route } from "./places.ts"
 import type { DroppedConnection, PolicyFilter } from "./policy-rules.ts"
@@ -56,6 +56,8 @@ export interface TrackedFlow {
   readonly state: FlowState
   /** When it entered that state. */
   readonly since: Micros
+  /** The process that sent its first packet from this host. Only the diagram reads it. */
+  readonly opener?: ActorId
   /** When the last forwarded frame will arrive. Later frames must not overtake it. */
   readonly passedAt?: Micros
 }

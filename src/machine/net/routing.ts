@@ -110,6 +110,7 @@ function decideRoute(
       seen,
       state: "asked",
       since: context.now,
+      opener: context.self,
     })
   if (host === undefined) return { type: "lost", chains }
   return {

@@ -259,6 +259,7 @@ export interface Slot extends Pick<GraphObject, "look" | "version"> {
   readonly pod: string
   /** Set if the controller has only just created it. */
   readonly isNew?: true
+  readonly isUnscheduled?: true
 }
 
 export type NodeResource = "cpu" | "memory"

@@ -32,7 +32,9 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
     // A Pod on the host's network cannot be told from the kubelet.
     const addresses = new Set(own.flatMap(({ spec, status }) => (spec.hostNetwork ? [] : (status.podIP ?? []))))
     const tracked = network?.tracked.values() ?? []
-    const flows = tracked.filter(({ source }) => addresses.has(source))
+    // The checks of a lesson's goals borrow a Pod's address, but are no calls of that Pod.
+    const checker = host.actors.find((actor) => actor?.program === "scenario-agent")?.id
+    const flows = tracked.filter(({ source, opener }) => addresses.has(source) && (!checker || opener !== checker))
     const drops = network?.policyDrops?.filter(({ source }) => addresses.has(source)) ?? []
     connections.push(...recentConnections(flows, drops, kernel.now))
   }

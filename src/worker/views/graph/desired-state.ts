@@ -7,13 +7,27 @@ import type { GraphObject, Slot } from "../../protocol/diagram.ts"
 import { podKey, type ObjectIndex } from "./object-index.ts"
 import { shortImage } from "./replicas.ts"
 
-/** How long a Pod counts as new, so that a reader can still see who started it. */
-const newSpan = seconds(30)
+/** How long a Pod counts as new, so that a reader can still see who started it. Its controller's first Pods need less. */
+const newSpans = { first: seconds(12), later: seconds(30) }
 
 /** The tag of the first container's image, unless it says nothing. */
 export function versionOf(spec: Pick<Pod["spec"], "containers"> | undefined): string | undefined {
   const [, tag] = shortImage(spec?.containers[0]?.image).split(":")
   return tag === "latest" ? undefined : tag
+}
+
+/** Where one tag of a workload stands for several images, their digests tell them apart. */
+export function withBuilds(objects: readonly GraphObject[]): readonly GraphObject[] {
+  const tagOf = ({ workload, version }: GraphObject): string => `${workload} ${version}`
+  const running = groupBy(
+    objects.filter(({ facts }) => facts?.digests),
+    tagOf,
+  )
+  return objects.map((object) => {
+    const digest = object.facts?.digests.slice(0, 4)
+    const hasOtherBuild = digest && running.get(tagOf(object))?.some(({ facts }) => !facts?.digests.startsWith(digest))
+    return hasOtherBuild ? { ...object, version: `${object.version ?? ""}@${digest}` } : object
+  })
 }
 
 /** A controller counts neither a Pod that is being deleted nor one that has finished. */
@@ -36,11 +50,11 @@ export function withSlots(
   const undrawn = index.pods.filter((pod) => isActive(pod) && !drawn.has(podKey(pod)))
   const incomplete = new Set(undrawn.flatMap((pod) => index.ancestry(podKey(pod))))
   const podsOf = groupBy(owned, ({ owner }) => owner)
-  const slotOf = (owner: string, { key, look, version }: GraphObject): Slot => {
+  const slotOf = (owner: string, { key, look, version, pod }: GraphObject): Slot => {
     const created = createdAt(index, key)
-    // The Pods that came with their controller need no explanation once they are ready.
-    const isNew = instant - created < newSpan && (look !== "ready" || created - createdAt(index, owner) > seconds(5))
-    return { pod: key, look, version, ...(isNew && { isNew }) }
+    const isFirst = look === "ready" && created - createdAt(index, owner) < seconds(5)
+    const isNew = instant - created < (isFirst ? newSpans.first : newSpans.later)
+    return { pod: key, look, version, ...(isNew && { isNew }), ...(pod?.node === "" && { isUnscheduled: true }) }
   }
   return objects.map((object) =>
     object.wanted === undefined || incomplete.has(object.key)

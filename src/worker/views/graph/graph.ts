@@ -18,7 +18,7 @@ import { withStopReason, type ProbeReader } from "../probes.ts"
 import type { PodActivity } from "../pod-activity.ts"
 import { callsBetween } from "./calls.ts"
 import { deletionOf, terminatingFrames } from "./deletion.ts"
-import { versionOf, withSlots } from "./desired-state.ts"
+import { versionOf, withBuilds, withSlots } from "./desired-state.ts"
 import { edgesByRules } from "./service-rules.ts"
 import type { Tables } from "../../../machine/net/netfilter.ts"
 import { nodeStatus } from "../node-view.ts"
@@ -104,7 +104,7 @@ export function viewGraph(
   // A node that has lost contact keeps old rules, which say nothing about the others.
   const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
   const connected = {
-    objects: withoutPods ? declared.objects : withSlots(declared.objects, index, instant),
+    objects: withoutPods ? declared.objects : withSlots(withBuilds(declared.objects), index, instant),
     edges: edgesByRules(declared, inContact),
   }
   const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)

@@ -50,7 +50,17 @@ export class RecentLosses {
   readonly #entries = new Map<string, Entry>()
 
   addServed(journey: Journey): void {
-    for (const entry of this.#entries.values()) if (disproves(journey, entry.loss)) entry.hasRecovered = true
+    for (const [key, entry] of this.#entries) {
+      if (!disproves(journey, entry.loss)) continue
+      entry.hasRecovered = true
+      // The learner's own requests are few, and the latest is what counts.
+      if (journey.source === entry.loss.source && ["browser", "terminal"].includes(journey.source))
+        this.#entries.delete(key)
+    }
+  }
+
+  forget(source: string): void {
+    for (const [key, { loss }] of this.#entries) if (loss.source === source) this.#entries.delete(key)
   }
 
   add(loss: Loss, at: Micros): void {

@@ -39,6 +39,8 @@ export class VisitFeed {
   /** The waiting requests, as the page has them. */
   #waiting = new Map<number, Journey>()
   #losses = new RecentLosses()
+  /** What each source addressed last. Its losses end with that address. */
+  readonly #targets = new Map<string, string>()
 
   take(kernel: Kernel, objects: ObjectTracker, { shows, withCauses, speed }: VisitOptions): VisitUpdate {
     this.#follow(kernel, shows === "journeys")
@@ -49,6 +51,10 @@ export class VisitFeed {
     for (const request of requests) if (request.sender.type === "terminal") this.#countCommand(request)
     const unhealthy = shows === "journeys" ? unhealthyNodesIn(kernel) : () => []
     const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
+    for (const { id, target } of sources) {
+      if (this.#targets.get(id) !== target) this.#losses.forget(id)
+      this.#targets.set(id, target)
+    }
     const followed = requests.flatMap((request) => {
       const journey = journeyOf(request, sources, book())
       return journey ? { request, journey } : []

@@ -104,7 +104,9 @@ export function nodeHeading(
   const address =
     display.facts.includes("ips") &&
     row(phrase(text(t("views>card>name>ips"), "muted", density.small), text(host.address, "label", density.small)))
-  return { ...frame, rows: [...rows, ...present(lacksZone && row(phrase(...zone.spans)), address)] }
+  // In a very narrow node, the status needs the room of the ring.
+  const lead = rowWidth([state]) <= room ? frame.lead : undefined
+  return { ...frame, lead, rows: [...rows, ...present(lacksZone && row(phrase(...zone.spans)), address)] }
 }
 
 const disksShownMax = 2

@@ -179,6 +179,18 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
       facts,
     ],
   }
+  // In a very narrow node, the name takes two lines, and any status but Ready a third.
+  const narrow: Form = {
+    unbroken: [
+      row(phrase(text(owner, "name", density.body)), atEnd(anyVersion)),
+      row(phrase(...tags, text(suffix, "reference", density.body)), shape),
+    ],
+    wrapping: [
+      detailRow(sheet, isRoutine ? "" : factText(t, object.status).replace(/ \d+\/\d+$/, "")),
+      row(restarts, node),
+      facts,
+    ],
+  }
   if (density.level < level.tight) return [...twoLines, wrapped]
 
   const oneLine = (beside: Row, below: Row = facts): readonly Form[] =>
@@ -193,6 +205,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
     ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
     ...(mayReduce ? [...oneLine(row(version, shape)), ...oneLine([shape])] : []),
     ...(density.level === level.packed ? [{ unbroken: [row(names.at(-1), shape)], wrapping: [facts] }] : twoLines),
+    ...(suffix === "" ? [] : [narrow]),
     wrapped,
   ]
 }

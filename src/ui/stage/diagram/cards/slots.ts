@@ -37,10 +37,12 @@ export function slotsSpan({ density }: Sheet, { object, slotColours = [] }: Appe
 export function countsText(t: Text, { wanted, slots }: GraphObject): string {
   if (wanted === undefined || !slots) return ""
   const countOf = (isCounted: (slot: Slot) => boolean): number => slots.filter(isCounted).length
-  const isWaiting = ({ look }: Slot): boolean => look === "starting" || look === "notReady"
+  const isWaiting = ({ look, isUnscheduled }: Slot): boolean =>
+    !isUnscheduled && (look === "starting" || look === "notReady")
   const counts = {
     starting: countOf((slot) => isWaiting(slot) && slot.isNew === true),
     notReady: countOf((slot) => isWaiting(slot) && !slot.isNew),
+    unscheduled: countOf(({ isUnscheduled }) => isUnscheduled === true),
     failing: countOf(({ look }) => look === "failed"),
     unreachable: countOf(({ look }) => look === "unknown"),
     missing: wanted - slots.length,

@@ -17,6 +17,7 @@ import { apiServerService } from "./membership.ts"
 
 const areaWidthMin = 170
 const podWidthMin = 200
+const podWidthMax = 400
 /** Left of the Pods, where wires descend. */
 const gutter = 16
 /** Between the Services, the Pods and the workloads, by level of detail. */
@@ -132,11 +133,14 @@ function placeArea(sheet: Sheet, facts: ClusterFacts, region: Region, top: numbe
   return needed
 }
 
-function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: readonly Appearance[], area: Area): number {
+function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: readonly Appearance[], room: Area): number {
   const { t, density } = sheet
   const gap = Math.max(6, density.cardGap)
-  const count = Math.max(1, Math.floor((area.width + gap) / (podWidthMin + gap)))
-  const width = Math.floor((area.width + gap) / count - gap)
+  const fitting = Math.max(1, Math.floor((room.width + gap) / (podWidthMin + gap)))
+  const count = Math.min(fitting, sheet.hold(`${id} columns`, Math.max(1, pods.length)))
+  const width = Math.min(podWidthMax, Math.floor((room.width + gap) / count - gap))
+  const used = count * (width + gap) - gap
+  const area = { ...room, x: room.x + Math.floor((room.width - used) / 2), width: used }
   const items = pods.map((pod) => {
     const problem = factText(t, pod.object.problem)
     const showsProblem = pods.find(({ object }) => factText(t, object.problem) === problem) === pod

@@ -25,8 +25,8 @@ const course = (...stops: string[]) => courseOf({ rects, wires }, { source: "use
 test.each([
   ["its Pod", [service, pod], pod, { x: 60, y: 110 }],
   ["a Pod to which no wire leads any more", [service, other], other, { x: 260, y: 110 }],
-  ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 60, y: 100 }],
-  ["a point below the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 150, y: 94 }],
+  ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 106, y: 100 }],
+  ["a point below the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 184, y: 84 }],
   ["its source, if nothing has the address", [], "users", { x: 150, y: 28 }],
 ])("a request ends at %s", (_, stops, end, point) => {
   expect([course(...stops)?.end, course(...stops)?.points.at(-1)]).toEqual([end, point])

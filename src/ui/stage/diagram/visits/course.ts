@@ -17,7 +17,7 @@ export interface Course {
 type Scene = Pick<Layout, "rects" | "wires">
 
 /** How far a request goes on after the last drawn stop: if it ends at a hidden one, or nothing has its address. */
-const overshoots = { hidden: 24, unsent: 8 }
+const overshoots = { hidden: 14, unsent: 8 }
 
 /** The fewest wires that lead from one card to another. */
 function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire[] | undefined {
@@ -33,11 +33,13 @@ function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire
 }
 
 /** Where no wire leads, as to a Pod that its Service has just dropped. */
-function direct(from: Rect, to: Rect): readonly Point[] {
+function direct(from: Rect, to: Rect, isFrame: boolean): readonly Point[] {
   const isBelow = to.y >= from.y + from.height
   if (!isBelow) return [nearestPoint(from, centre(to)), nearestPoint(to, centre(from))]
   const start = { x: nearestPoint(from, from.width > 400 ? centre(to) : centre(from)).x, y: from.y + from.height }
-  return pointsAlong({ isVertical: true, points: [start, { x: centre(to).x, y: to.y }] })
+  // The middle of a node is the top of its first Pod.
+  const x = isFrame ? to.x + to.width - 14 : centre(to).x
+  return pointsAlong({ isVertical: true, points: [start, { x, y: to.y }] })
 }
 
 /** Inside a wide card, such as a band across the nodes, the dot turns to run along its middle. */
@@ -61,7 +63,7 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
     if (wires) return wires.map((wire) => ({ from: wire.from, points: pointsAlong(wire) }))
     // The shared part of the way ends at the junction, if there is one.
     const trunk = scene.wires.find((wire) => wire.from === from && wire.to.startsWith("junction:"))
-    const rest = direct(rects.get(trunk?.to ?? from) ?? start, rects.get(to) ?? start)
+    const rest = direct(rects.get(trunk?.to ?? from) ?? start, rects.get(to) ?? start, !to.includes("/"))
     return [...(trunk ? [{ from, points: pointsAlong(trunk) }] : []), { from: trunk?.to ?? from, points: rest }]
   })
   const end = drawn.at(-1) ?? source
@@ -69,7 +71,9 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
   if (stops.length > 0 && legs.length === 0 && isCall) return undefined
   if (end !== last && (!isServed || legs.length === 0)) {
     const card = rects.get(end) ?? start
-    const exit = { x: centre(card).x, y: card.y + card.height }
+    // Beside the card's wires, so that the end is not taken for one of the Pods that they lead to.
+    const hasWires = stops.length > 0 && scene.wires.some(({ from }) => from === end)
+    const exit = { x: hasWires ? card.x + card.width - 16 : centre(card).x, y: card.y + card.height }
     legs.push({
       from: end,
       points: [exit, { ...exit, y: exit.y + (stops.length === 0 ? overshoots.unsent : overshoots.hidden) }],

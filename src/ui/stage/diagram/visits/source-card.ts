@@ -17,6 +17,8 @@ interface Facts {
 
 const icons = { users: "users", browser: "laptop", terminal: "terminal" } as const
 const widthMin = 220
+/** In a narrower row, a source without counts is only its icon. */
+const namedWidthMin = 480
 const scoreSize = 20
 /** The counts have room for this number, so that they grow without a new layout. */
 const roomFor = { served: 4444, lost: 444 }
@@ -44,7 +46,10 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
     const name = t(`views>source>${type}`)
     const pace = rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
     const title = row(
-      phrase(icon(icons[type], 16), text(name, isCounted(source) ? "name" : "plain", size)),
+      phrase(
+        icon(icons[type], 16),
+        isCounted(source) ? text(name, "name", size) : text(width < namedWidthMin ? "" : name, "plain", size),
+      ),
       showsTarget(source) && phrase(text(target, "label", density.small)),
       (hasGroups || !sheet.isSubject("users")) && phrase(text(pace, "muted", density.small)),
     )
