@@ -275,6 +275,7 @@ export class Learner {
     const spotlights = this.lesson.steps
       .slice(0, walk.open)
       .flatMap((step, i) => (step.type === "spotlight" ? [filledIn(step.on, this.#valuesOf(i))] : []))
+      .filter((key) => !key.endsWith("*"))
     const { camera = [], callouts = [] } = directionAt(this.lesson, walk)
     const directed = [...camera, ...callouts.map(({ card }) => card)].filter((key) => !/[*…]/.test(key))
     for (const key of [...this.lesson.focus, ...spotlights, ...directed])
