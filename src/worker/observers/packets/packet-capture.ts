@@ -155,7 +155,8 @@ export class PacketCapture implements PacketTap {
     this.#serving.get(cause)?.proxied(now, decision)
   }
 
-  unresolved({ now }: Context, address: string, name: string): void {
+  unresolved({ now, host, self }: Context, address: string, name: string): void {
+    if (this.#host(host).actors[slotOf(self)]?.program === "scenario-agent") return
     this.journeys?.addUnsent(now, { type: "pod", address }, name)
   }
 
