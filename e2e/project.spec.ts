@@ -36,3 +36,28 @@ test("a project's requirements are met in any order, and a failed attack is undo
   await page.getByTestId("start-attack").click()
   await expect(await reachInStep(page.getByTestId("earned"))).toContainText("3 of 3")
 })
+
+test("a race ends on its picture, and a link replays it", async ({ page }) => {
+  await page
+    .context()
+    .route("/race/**", (route) => route.fulfill({ path: join(folder, new URL(route.request().url()).pathname) }))
+  await page.goto("/?lesson=/race/lesson.md")
+  await clickInStep(page, "start-attack")
+  await expect(page.getByTestId("attack-report")).toHaveText("1 of 1 tests passed.")
+  await expect(page.getByTestId("diagram-view")).toHaveAttribute("data-view", "cluster")
+  await expect(page.getByTestId("served-users:large")).toBeVisible()
+  const lost = await page.getByTestId("lost-users").innerText()
+  expect(lost).not.toMatch(/^0 /)
+  await page.getByTestId("share-replay").click()
+  await expect(page.getByTestId("share-link")).toHaveValue(/#orrery/)
+  const link = await page.getByTestId("share-link").inputValue()
+
+  const other = await page.context().newPage()
+  await page.close()
+  await other.goto(link)
+  // With reduced motion, the replay waits at its start.
+  await expect(other.getByTestId("card-users")).toHaveAccessibleName(/none yet/)
+  await expect(other.locator('[data-box="node-1"]')).toHaveCount(0)
+  await other.getByTestId("play").click()
+  await expect(other.getByTestId("lost-users")).toHaveText(lost)
+})

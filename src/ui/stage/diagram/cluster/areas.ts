@@ -40,7 +40,7 @@ type Group = readonly [name: string, members: readonly Appearance[]]
 /** Those with visitors come first, then those that they call, and so on. An area never moves back. */
 function inCallOrder(sheet: Sheet, { graph }: ClusterFacts, flow: Flow, groups: readonly Group[]): readonly Group[] {
   const groupOf = new Map(groups.flatMap(([name, own]) => own.map(({ object }) => [object.key, name] as const)))
-  const depths = new Map(
+  const depths = new Map<string | undefined, number>(
     [...flow.reached].flatMap((stop) => (groupOf.has(stop) ? [[groupOf.get(stop), 0] as const] : [])),
   )
   for (const [name, depth] of depths)
