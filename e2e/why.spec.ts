@@ -3,6 +3,7 @@ import { expect, test, type Page } from "@playwright/test"
 import { Lanes, pointOn } from "../src/ui/stage/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
 import {
+  clickControl,
   expectAccessible,
   expectNoHorizontalOverflow,
   openMockEngine,
@@ -17,7 +18,7 @@ async function selectPod(page: Page, name: string): Promise<void> {
   await showTool(page, "outline")
   await page
     .getByTestId("outline")
-    .getByRole("button", { name: new RegExp(name) })
+    .getByRole("button", { name: new RegExp(`^Pod .*${name}`) })
     .first()
     .click()
 }
@@ -101,6 +102,8 @@ test("the W shortcut without a selection explains what to select", async ({ page
 
 test("an event log entry and a message in flight can be explained", async ({ page }) => {
   await openMockEngine(page)
+  await clickControl(page, "display-messages")
+  await page.getByRole("menuitemradio", { name: "Routine messages too" }).click()
   await showTool(page, "events")
   const line = page.getByTestId("lines").locator("li").nth(7)
   await line.hover()

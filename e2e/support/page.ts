@@ -130,7 +130,7 @@ const menus = {
   "step-menu": /^(do-step|leave-out|previous-step|restart-step|restart-lesson|checkpoints)$/,
   "diagram-options": /^(views|display)$/,
   views: /^choose-view-/,
-  display: /^(knowledge-menu|display-namespaces)$/,
+  display: /^(knowledge-menu|display-namespaces|display-messages)$/,
   examples: /^(example-(web|shop)$|examples-)/,
   "examples-pods": /^example-bad-image$/,
   "examples-configuration": /^example-config-map/,

@@ -4,7 +4,6 @@ import type { GraphObject, Slot } from "../../../../worker/protocol/diagram.ts"
 import { present, type SlotsSpan } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import type { Appearance } from "./appearance.ts"
 
 /** Beyond this, only the numbers are shown. */
 const slotsMax = 30
@@ -16,7 +15,12 @@ type SlotState = SlotsSpan["slots"][number]["state"]
 const stateOf = ({ look }: Slot): SlotState =>
   look === "ready" ? "ready" : look === "failed" || look === "unknown" ? "failed" : "starting"
 
-export function slotsSpan({ density }: Sheet, { object, slotColours = [] }: Appearance): SlotsSpan | undefined {
+interface Controller {
+  readonly object: GraphObject
+  readonly slotColours?: readonly (string | undefined)[] | undefined
+}
+
+export function slotsSpan({ density }: Sheet, { object, slotColours = [] }: Controller): SlotsSpan | undefined {
   const { wanted = 0, slots: pods } = object
   const count = Math.max(wanted, pods?.length ?? 0)
   if (!pods || count === 0 || count > slotsMax) return undefined
