@@ -1,7 +1,7 @@
 // @slow
 import { expect, test, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
-import { applyFirstExample } from "./support/page.ts"
+import { applyFirstExample, chooseAction } from "./support/page.ts"
 
 const countOf = async (page: Page, outcome: string): Promise<number> =>
   Number(await page.getByTestId(`${outcome}-users`).getAttribute("data-count"))
@@ -25,5 +25,21 @@ test("with reduced motion nothing travels, and a cross stays where requests are 
   await cluster.run("kubectl scale deployment nginx --replicas=0", 10)
   await expect(page.locator('[data-testid=loss][data-end="services/default/nginx"]')).toHaveText("refused")
   await expect(page.locator(".request-dot")).toHaveCount(0)
+  expect(await countOf(page, "lost")).toBeGreaterThan(0)
+})
+
+test("requests to a frozen machine wait as rings, which go when they time out", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "no-preference" })
+  const cluster = await EngineDriver.open(page)
+  await applyFirstExample(cluster)
+  await cluster.sendTraffic("nginx", 10)
+  await chooseAction(page, "node-2", "host/hang")
+  await page.getByTestId("play").click()
+  const rings = page.locator('.request-dot[data-outcome="waiting"]')
+  await expect(rings.first()).toBeAttached()
+  await page.getByTestId("play").click()
+  // By then the Pod is no endpoint any more.
+  await cluster.advance(90)
+  await expect(rings).toHaveCount(0)
   expect(await countOf(page, "lost")).toBeGreaterThan(0)
 })

@@ -47,6 +47,13 @@ export const marks = {
     spoken: { variable: "Variable {{name}}: {{value}}, {{state}}", file: "File {{name}}: {{value}}, {{state}}" },
   },
   storage: { emptyDir: "emptyDir", claim: "Claim", hostPath: "hostPath", layer: "Writable layer", empty: "no files" },
+  memory: {
+    name: "Memory in use",
+    amount: "{{used}}Mi",
+    share: "{{used}} of {{limit}}Mi",
+    spoken: "It uses {{used}} of at most {{limit}} MiB of memory",
+    unlimited: "It uses {{used}} MiB of memory, and has no limit",
+  },
   heartbeat: { none: "No heartbeat for", count: "{{seconds}} of {{grace}} s", spoken: "Its heartbeats are late" },
   rejection: {
     cpu: "Not enough CPU",

@@ -16,6 +16,8 @@ export type { Look }
 export interface DiagramRequest {
   readonly parts: readonly Exclude<keyof DiagramData, "error" | "tallies" | "losses">[]
   readonly hiddenNamespaces: readonly string[]
+  /** "NAMESPACE/NAME": the graph leaves out the objects of that name, and what they own. */
+  readonly hiddenNames?: readonly string[] | undefined
   /** Prefixes of the keys of objects that the graph has although their namespace is hidden. */
   readonly include?: readonly string[] | undefined
   /** The overview draws Pods from their own views, so its graph has none. */
@@ -87,6 +89,8 @@ type FactName =
   | "ready"
   | "rollingUpdate"
   | "updateHeld"
+  | "recreating"
+  | "recreates"
   | "paused"
   | "completions"
   | "endpoints"
@@ -142,6 +146,10 @@ type FactName =
   | "rolloutTimedOut"
   | "readinessFailing"
   | "keys"
+  | "noOpenPort"
+  | "tagMoved"
+  | "holdsScaleDown"
+  | "atMaximum"
   | "scales"
   | "disruptions"
   | "isolatesIngress"
@@ -212,6 +220,8 @@ export interface GraphObject extends PodMarks {
   /** How many Pods a controller wants, and those that it has. It has no `slots` unless all its Pods are in the graph. */
   readonly wanted?: number | undefined
   readonly slots?: readonly Slot[] | undefined
+  /** The labels by which a controller finds its Pods. */
+  readonly selector?: string | undefined
   /** The tag of a Pod's first image, or of the one in a controller's template. */
   readonly version?: string | undefined
   readonly detail?: Fact | undefined
@@ -279,6 +289,8 @@ export interface Call {
   readonly to: string
   /** Whether the last, or several recent ones, were refused, dropped or not answered. An HTTP error is an answer. */
   readonly isFailing: boolean
+  /** Set if a NetworkPolicy dropped the last one. */
+  readonly isBlocked?: true
 }
 
 export interface Revision {
@@ -454,6 +466,12 @@ export interface ProbeDetail {
   readonly streak?: { readonly times: number; readonly threshold: number }
 }
 
+export interface ListeningPort {
+  readonly port: number
+  /** Whether only the containers of its Pod can connect. */
+  readonly isLoopback: boolean
+}
+
 export interface ContainerDetail {
   readonly name: string
   readonly type: "init" | "sidecar" | "app" | "ephemeral"
@@ -463,7 +481,11 @@ export interface ContainerDetail {
   readonly problem: Fact | undefined
   readonly restarts: number
   readonly lastRestart: Fact | undefined
+  /** What its manifest runs in place of the image's command, if anything. */
+  readonly command: string
+  /** Those that its manifest declares. They need not be the ones that it has opened. */
   readonly ports: readonly string[]
+  readonly listening: readonly ListeningPort[]
   readonly requests: string
   readonly limits: string
   readonly probes: readonly ProbeDetail[]

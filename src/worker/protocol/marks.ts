@@ -63,7 +63,16 @@ export interface StorageMark {
   readonly files?: Listed<string>
 }
 
+/** In MiB. */
+export interface MemoryUse {
+  readonly used: number
+  /** The amount at which the kernel kills a container. */
+  readonly limit: number | undefined
+}
+
 export interface PodMarks {
+  /** Its containers' total, or else that of the container that is nearest to its limit. */
+  readonly memory?: MemoryUse
   readonly progress?: PodProgress
   readonly probes?: readonly ProbeMark[]
   readonly settings?: Listed<SettingMark>
@@ -101,6 +110,8 @@ export interface NodeRejection {
 
 export interface NodeMarks {
   readonly isHeartbeatLate?: true
+  /** Its limit is the machine's memory. */
+  readonly memory?: MemoryUse
   readonly rejections?: readonly NodeRejection[]
 }
 
@@ -108,4 +119,4 @@ export interface NodeMarks {
 export type MarkScope = "all" | "faults"
 
 /** By the part of the diagram. One that is hidden has no entry. */
-export type MarkRequest = Readonly<Partial<Record<"probes" | "config" | "storage", MarkScope>>>
+export type MarkRequest = Readonly<Partial<Record<"probes" | "config" | "storage" | "memory", MarkScope>>>

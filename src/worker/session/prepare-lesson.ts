@@ -1,4 +1,5 @@
 // Starts a lesson at build time, with the inputs that the page would send.
+import { isExcludedName } from "../../world/scenarios/direction.ts"
 import { assert } from "../../core/base/assert.ts"
 import { micros, millis, minutes } from "../../core/base/time.ts"
 import { urlOfTyped } from "../../core/base/url.ts"
@@ -128,7 +129,12 @@ async function firstFrame({ lesson, state, responses }: Run, walk: LessonState):
   state.causes = causes
   const diagram = {
     parts: partsOf[view],
-    hiddenNamespaces: ["kube-system", ...(state.topology.addons ?? []), ...exclude],
+    hiddenNamespaces: [
+      "kube-system",
+      ...(state.topology.addons ?? []),
+      ...exclude.filter((each) => !isExcludedName(each)),
+    ],
+    hiddenNames: exclude.filter(isExcludedName),
     include,
   }
   await new Frames(state, new PastCommands(state)).send({ type: "frame", watch: [], diagram })

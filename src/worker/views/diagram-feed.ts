@@ -7,6 +7,7 @@ import type { Frame } from "../protocol/protocol.ts"
 import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
 import { desiredPods } from "./desired-pods.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { portReader } from "./listening-ports.ts"
 import { viewNetwork } from "./network-view.ts"
 import type { ObjectTracker } from "./object-changes.ts"
 import { OtherBranch } from "./other-branch.ts"
@@ -171,9 +172,10 @@ export class DiagramFeed {
     const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
     const strain = runtime && parts.includes("graph") ? this.#strainAt(kernel, portsAge) : undefined
     const probes = this.#showsMachines ? probeReader(kernel) : undefined
+    const ports = this.#showsMachines ? portReader(kernel) : undefined
     const pod =
       parts.includes("pod") && (this.#hasNewProbeResults(probes) || changed)
-        ? viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations, { ...graphOptions, probes })
+        ? viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations, { ...graphOptions, probes, ports })
         : undefined
     if (pod) this.#shownPod = pod.object.key
     return {
@@ -187,6 +189,7 @@ export class DiagramFeed {
               probes,
               delivery,
               tables,
+              pushed: machines.images?.["registry"],
               instant: kernel.setup.epochMicros + kernel.now,
               strain,
               activityOf: runtime && ((pods) => this.#activityAt(kernel, portsAge, pods)),

@@ -21,6 +21,8 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
   const byNode = groupBy(pods, ({ spec }) => spec.nodeName ?? "")
   const coresUsed = new Map<string, number>()
   const connections: Connection[] = []
+  // A policy for incoming connections drops them on the receiver's node.
+  const allDrops = kernel.hosts.flatMap((host) => networkOf(host)?.policyDrops ?? [])
   for (const host of kernel.hosts) {
     const own = byNode.get(host.spec.name)
     if (!own || !kernel.owns(host.id) || host.condition !== "up" || host.removed) continue
@@ -28,18 +30,21 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
       const cores = coresUsedBy(pod, host, kernel.now)
       if (cores !== undefined) coresUsed.set(podKey(pod), cores)
     }
-    const { network } = (host.actors[0]?.state ?? {}) as { readonly network?: HostNetwork }
+    const network = networkOf(host)
     // A Pod on the host's network cannot be told from the kubelet.
     const addresses = new Set(own.flatMap(({ spec, status }) => (spec.hostNetwork ? [] : (status.podIP ?? []))))
     const tracked = network?.tracked.values() ?? []
     // The checks of a lesson's goals borrow a Pod's address, but are no calls of that Pod.
     const checker = host.actors.find((actor) => actor?.program === "scenario-agent")?.id
     const flows = tracked.filter(({ source, opener }) => addresses.has(source) && (!checker || opener !== checker))
-    const drops = network?.policyDrops?.filter(({ source }) => addresses.has(source)) ?? []
+    const drops = allDrops.filter(({ source }) => addresses.has(source))
     connections.push(...recentConnections(flows, drops, kernel.now))
   }
   return { coresUsed, connections }
 }
+
+const networkOf = ({ actors }: Host): HostNetwork | undefined =>
+  (actors[0]?.state as { readonly network?: HostNetwork } | undefined)?.network
 
 function coresUsedBy({ metadata }: Pod, host: Host, now: Micros): number | undefined {
   const disk = { read: (key: string) => host.disk.view.get(key) }

@@ -16,6 +16,8 @@ import {
   volumeDependencies,
 } from "./graph/pod-dependencies.ts"
 import { shortImage } from "./graph/replicas.ts"
+import type { PortReader } from "./listening-ports.ts"
+import { abbreviated } from "./marks/containers.ts"
 import type { ObjectTracker } from "./object-changes.ts"
 import type { ResourceList } from "../../core/api/rules/resources.ts"
 import { viewPodProcesses } from "./pod-processes.ts"
@@ -30,8 +32,9 @@ import {
 } from "./probes.ts"
 
 interface PodOptions extends Pick<DiagramRequest, "withoutCauses"> {
-  /** Undefined if the machines' real state is hidden. */
+  /** These are undefined if the machines' real state is hidden. */
   readonly probes?: ProbeReader | undefined
+  readonly ports?: PortReader | undefined
 }
 
 /** The inside of the selected Pod, or of a Pod of the selected workload, or else of the first visible Pod. */
@@ -40,7 +43,7 @@ export function viewPodDetail(
   selection: string | undefined,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { withoutCauses = false, probes }: PodOptions = {},
+  { withoutCauses = false, probes, ports }: PodOptions = {},
 ): PodDetail | null {
   const index = new ObjectIndex(objects.all)
   const pods = index.pods.toSorted((a, b) => (podKey(a) < podKey(b) ? -1 : 1))
@@ -64,7 +67,8 @@ export function viewPodDetail(
     ].map((each) => {
       if (withoutCauses) return withoutProblem(each)
       const own = degraded.find(({ container = each.name }) => container === each.name)
-      return own ? { ...each, problem: each.problem ?? { say: own.kind } } : each
+      const problem = each.problem ?? (own && { say: own.kind })
+      return { ...each, problem, listening: ports?.(pod, each.name) ?? [] }
     }),
     volumes: withoutCauses ? volumes.map(withoutProblem) : volumes,
     processes: viewPodProcesses(pod),
@@ -98,6 +102,8 @@ function viewContainer(
     problem: stoppedByProbe(pod, container, problem, evidence) ?? problem,
     restarts: status?.restartCount ?? 0,
     lastRestart: lastRestartOf(pod, container, evidence),
+    command: container.command ? abbreviated([...container.command, ...(container.args ?? [])].join(" ")) : "",
+    listening: [],
     ports: (container.ports ?? []).map(({ containerPort, protocol }) => `${containerPort}/${protocol}`),
     requests: amountsText(container.resources?.requests),
     limits: amountsText(container.resources?.limits),

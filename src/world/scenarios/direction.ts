@@ -152,3 +152,6 @@ export function mapDirection<From, To>(
     ...(callouts && { callouts: callouts.map(({ card, text }) => ({ card: convert(card), text: convert(text) })) }),
   }
 }
+
+/** Whether an entry of `exclude` is NAMESPACE/NAME, and not a whole namespace. */
+export const isExcludedName = (entry: string): boolean => entry.includes("/")

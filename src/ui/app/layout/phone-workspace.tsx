@@ -81,7 +81,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
           <TaskPane />
         </div>
       )}
-      <div className="relative flex min-h-0 min-w-0 flex-1 flex-col">
+      <div className="phone-stage relative flex min-h-0 min-w-0 flex-1 flex-col">
         {hasDiagram && <SavedClusterNotice />}
         <div className="relative grid min-h-0 flex-1 grid-cols-1 grid-rows-1">
           <Dock tabs={tabs} shown={shown} diagram={diagram} task={isTaskTab && task}>

@@ -31,6 +31,11 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
   const time = useWorld(({ now }) => timeText(now))
   const root = useRef<HTMLDivElement>(null)
   const isLecture = task.type === "lecture"
+  useLayoutEffect(() => {
+    const area = root.current?.parentElement
+    area?.setAttribute("data-hosts", isLecture ? "lecture" : "export")
+    return () => area?.removeAttribute("data-hosts")
+  }, [isLecture])
   useLayoutEffect(() => watchZoom(root.current?.parentElement), [])
   useEffect(() => run(task), [task])
   // A command such as `kubectl edit` needs the page's editor.
@@ -47,7 +52,6 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
     <div
       ref={root}
       className="lecture-stage"
-      data-stage={isLecture ? "lecture" : "export"}
       data-terminal={terminal}
       data-prediction={prediction && ""}
       data-testid="lecture"

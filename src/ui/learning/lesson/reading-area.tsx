@@ -14,7 +14,7 @@ export function ReadingArea({ children }: { readonly children: ReactNode }): Rea
     area.current?.scrollBy({ top: Math.max(shownPixels - 60, shownPixels * 0.6) })
   }
   return (
-    <div className="relative flex min-h-0 flex-col" data-has-more={after || undefined}>
+    <div className="reading-area relative flex min-h-0 flex-col" data-has-more={after || undefined}>
       <div
         ref={area}
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrollable region must be focusable

@@ -37,12 +37,13 @@ export function callLinks(t: Text, { graph, appearances }: Facts, rects: Readonl
   const calls = [...groupBy(ranked, ({ from, to }) => `${endOf(from)} ${endOf(to)}`).values()].flatMap(
     ([first]) => first ?? [],
   )
-  return calls.slice(0, linksMax).map(({ from, to, isFailing }, i) => ({
+  return calls.slice(0, linksMax).map(({ from, to, isFailing, isBlocked }, i) => ({
     from,
     to,
     state: isFailing ? "broken" : "active",
     colour: appearances.get(from)?.colour,
-    label: t("views>call>label"),
+    label: t(isBlocked ? "views>call>blockedLabel" : "views>call>label"),
+    isBlocked,
     purpose: "call",
     isOnDemand: calls.length > permanentMax && !(isFailing && i < permanentMax),
   }))

@@ -92,3 +92,15 @@ test.each([
   for (const before of [noCaptions, nextCaptions(noCaptions, lines, false, 0)])
     expect(nextCaptions(before, lines, false, 0, display).shown !== undefined).toBe(isShown)
 })
+
+test.each([
+  ["deployments/default/web", false],
+  ["pods/default/web-5d7f8c9b4f-x2k4q", false],
+  ["pods/default/web-0", false],
+  ["pods/default/web-green-5d7f8c9b4f-x2k4q", true],
+  ["pods/staging/web-0", true],
+])("whether %s has a caption while default/web is excluded: %s", (subject, isShown) => {
+  const display = displayOf({ exclude: ["default/web"] })
+  const { shown } = nextCaptions(noCaptions, [line("event/warning", { subject })], false, 0, display)
+  expect(shown !== undefined).toBe(isShown)
+})

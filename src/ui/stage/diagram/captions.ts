@@ -53,10 +53,22 @@ const partsByPlural: ReadonlyMap<string, readonly DiagramPart[]> = new Map([
   ["persistentvolumeclaims", ["storage"]],
 ])
 
+/** Whether a subject has the name NAMESPACE/NAME, or one that a controller of that name generates. */
+function isOwnedBy(subject: string, name: string): boolean {
+  const [plural = "", ...rest] = subject.split("/")
+  const own = rest.join("/")
+  if (own === name) return true
+  const isGenerated = ["pods", "replicasets"].includes(plural) && own.startsWith(`${name}-`)
+  return isGenerated && generatedSuffix.test(own.slice(name.length))
+}
+
+/** Hashes and random suffixes have no vowels, which tells "web-5d7f8c9b4f-x2k4q" from a Pod of "web-green". */
+const generatedSuffix = /^(-[^aeiou-]+){1,2}$/
+
 function isAboutDrawn({ say, subject, tone }: EventLogLine, { parts, include, exclude }: Display): boolean {
   const [plural = "", namespace = ""] = subject.split("/")
   if (include.some((prefix) => subject.startsWith(prefix))) return true
-  if (exclude.includes(namespace)) return false
+  if (exclude.includes(namespace) || exclude.some((name) => isOwnedBy(subject, name))) return false
   const drawnBy = partsByPlural.get(say.startsWith("service/") ? "services" : plural)
   return tone === "learner" || !drawnBy || drawnBy.some((part) => parts.includes(part))
 }

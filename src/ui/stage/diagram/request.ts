@@ -1,6 +1,7 @@
 import { useEffect, useMemo } from "react"
 import { useShallow } from "zustand/react/shallow"
 import { partsOf } from "../../../worker/protocol/diagram.ts"
+import { isExcludedName } from "../../../world/scenarios/direction.ts"
 import { requestDiagram } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useSettings } from "../../view-state/settings.ts"
@@ -46,7 +47,10 @@ function useMetricsRequest(): MetricsRequest {
 /** Tells the engine which facts to compute for the visible view. */
 export function useDiagramRequest(view: DiagramView, otherBranch: number | undefined, showsStrip: boolean): void {
   const excluded = useDirection(({ display }) => display.exclude)
-  const hiddenNamespaces = useSettings(useShallow((state) => [...state.hiddenNamespaces, ...excluded]))
+  const hiddenNamespaces = useSettings(
+    useShallow((state) => [...state.hiddenNamespaces, ...excluded.filter((each) => !isExcludedName(each))]),
+  )
+  const hiddenNames = useDirection(useShallow(({ display }) => display.exclude.filter(isExcludedName)))
   const selection = useSettings((state) => state.selection)
   const action = useDiagramView((state) => state.action)
   const withoutPods = useIsLarge() && view === "cluster"
@@ -61,6 +65,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
         parts: showsStrip ? [...partsOf[view], "history"] : partsOf[view],
         historyRange,
         hiddenNamespaces,
+        hiddenNames,
         include,
         withoutPods,
         withImages,
@@ -75,6 +80,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
       showsStrip,
       historyRange,
       hiddenNamespaces,
+      hiddenNames,
       include,
       withoutPods,
       withImages,

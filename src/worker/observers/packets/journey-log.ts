@@ -86,6 +86,9 @@ export class JourneyLog {
     // Users repeat a request whose kept connection was reset. Other clients reuse a tag for their next request.
     if (known && sender.type === "users") return (known.trace = traceOf())
     if (known) this.#end(key, known)
+    // A new page load abandons the one before it.
+    if (sender.type === "browser")
+      for (const [other, entry] of this.#open) if (entry.sender.type === "browser") this.#end(other, entry)
     if (!this.#takesTurn(now, sender)) return undefined
     const trace = traceOf()
     this.#open.set(key, { id: this.#nextId++, sender, sentAt: now, trace })

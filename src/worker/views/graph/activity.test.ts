@@ -31,9 +31,11 @@ test.each<[string, readonly TrackedFlow[], readonly boolean[]]>([
   expect(recentConnections(flows, [], now).map(({ isFailing }) => isFailing)).toEqual(failing)
 })
 
-test("a NetworkPolicy's drop fails the call to the Service", () => {
+test("a NetworkPolicy's drop blocks the call to the Service", () => {
   const drop = { at: now, source: client, to: { protocol: "tcp", address: server, port: 80 } } as const
-  expect(recentConnections([flow("over", 5)], [drop], now)).toEqual([{ from: client, to: service, isFailing: true }])
+  expect(recentConnections([flow("over", 5)], [drop], now)).toEqual([
+    { from: client, to: service, isFailing: true, isBlocked: true },
+  ])
 })
 
 const card = (key: string, more: Partial<GraphObject>): GraphObject => ({

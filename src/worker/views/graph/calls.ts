@@ -17,7 +17,7 @@ const timeout = seconds(5)
 /** So many failures in this time are a partial outage, even if the last connection was answered. */
 const outage = { failures: 3, within: seconds(10) }
 
-type Attempt = Pick<TrackedFlow, "source" | "to" | "state" | "since">
+type Attempt = Pick<TrackedFlow, "source" | "to" | "state" | "since"> & Pick<Call, "isBlocked">
 
 /** A packet that a NetworkPolicy drops on its own node is never tracked, so `drops` adds those. */
 export function recentConnections(
@@ -30,9 +30,9 @@ export function recentConnections(
     .map(({ at, source, to }): Attempt => {
       // A drop has only the address after NAT. An earlier flow may tell which Service was called.
       const earlier = flows.find((flow) => flow.source === source && flow.target.address === to.address)
-      return { source, to: earlier?.to ?? to, state: "refused", since: at }
+      return { source, to: earlier?.to ?? to, state: "refused", since: at, isBlocked: true }
     })
-  const decided = [...flows.filter(({ protocol }) => protocol === "tcp"), ...dropped].filter(
+  const decided: readonly Attempt[] = [...flows.filter(({ protocol }) => protocol === "tcp"), ...dropped].filter(
     ({ state, since }) =>
       state === "open" || (now - since <= recently && (state !== "asked" || now - since >= timeout)),
   )
@@ -40,7 +40,8 @@ export function recentConnections(
   return [...groupBy(decided, ({ source, to }) => `${source} ${to.address}`).values()].map((attempts) => {
     const last = attempts.reduce((latest, each) => (each.since >= latest.since ? each : latest))
     const failures = attempts.filter((each) => hasFailed(each) && now - each.since <= outage.within)
-    return { from: last.source, to: last.to.address, isFailing: hasFailed(last) || failures.length >= outage.failures }
+    const isFailing = hasFailed(last) || failures.length >= outage.failures
+    return { from: last.source, to: last.to.address, isFailing, ...(last.isBlocked && { isBlocked: true }) }
   })
 }
 
@@ -61,7 +62,7 @@ export function callsBetween(
       if (!from || !to || from.workload === to.workload) return []
       // A Service without endpoints rejects connections before they are tracked.
       const isRejecting = to.role === "service" && to.look === "failed"
-      return { from: from.key, to: to.key, isFailing: connection.isFailing || isRejecting }
+      return { ...connection, from: from.key, to: to.key, isFailing: connection.isFailing || isRejecting }
     })
     .toSorted((a, b) => (`${a.from} ${a.to}` < `${b.from} ${b.to}` ? -1 : 1))
 }

@@ -1,15 +1,47 @@
 import type { IService } from "kubernetes-models/v1"
 import { targetPortOn } from "../../../teaching/why/not/pods.ts"
 import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
-import type { Fact } from "../../protocol/diagram.ts"
+import type { Fact, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { Reference } from "./contract.ts"
+import { hasRoomForNote } from "./desired-state.ts"
+import { podKey, type ObjectIndex } from "./object-index.ts"
 
 type Pod = Parameters<typeof targetPortOn>[0]
+
+/** Says on an endpoint that it counts as ready, as it does without a readiness probe, and yet has opened no port. */
+export function withIdleEndpoints(
+  { objects, edges }: Pick<ObjectGraph, "objects" | "edges">,
+  index: ObjectIndex,
+  runtime: RuntimeFacts,
+): readonly GraphObject[] {
+  const hasPorts = (service: string): boolean => ((index.all.get(service) as IService).spec?.ports?.length ?? 0) > 0
+  const sending = edges.filter(({ from, type, state }) => type === "selects" && state === "active" && hasPorts(from))
+  const endpoints = new Set(sending.map(({ to }) => to))
+  return objects.map((object) => {
+    if (!endpoints.has(object.key) || object.look !== "ready" || !hasRoomForNote(object)) return object
+    const pod = index.all.get(object.key) as Pod
+    const isIdle = ["TCP", "UDP"].every((protocol) => runtime.listeningPorts(pod, protocol)?.length === 0)
+    return isIdle ? { ...object, detail: { say: "noOpenPort" } } : object
+  })
+}
+
+export function withClosedPort(
+  service: GraphObject,
+  references: readonly Reference[],
+  index: ObjectIndex,
+  runtime: RuntimeFacts,
+): GraphObject {
+  const ready = new Set(references.filter(({ inactive }) => !inactive).map(({ key }) => key))
+  const endpoints = index.podsIn(service.namespace).filter((pod) => ready.has(podKey(pod)))
+  const problem = closedPortFault(index.all.get(service.key) as IService, endpoints, runtime)
+  return problem ? { ...service, look: "failed", problem } : service
+}
 
 /**
  * Says so if a Service has ready endpoints and yet none of its ports leads anywhere. A Pod that listens on no port at
  * all may still be starting, so it proves nothing.
  */
-export function closedPortFault(
+function closedPortFault(
   { spec }: Pick<IService, "spec">,
   endpoints: readonly Pod[],
   runtime: RuntimeFacts,

@@ -1,9 +1,11 @@
 // What a controller wants, beside the Pods that it has.
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
+import { fromMap, selectorText, type SelectorObject } from "../../../core/api/selectors.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import { parseInstant } from "../../../core/base/instant.ts"
 import { seconds } from "../../../core/base/time.ts"
-import type { GraphObject, Slot } from "../../protocol/diagram.ts"
+import type { GraphObject, HeldImage, Slot } from "../../protocol/diagram.ts"
 import { podKey, type ObjectIndex } from "./object-index.ts"
 import { shortImage } from "./replicas.ts"
 
@@ -28,6 +30,26 @@ export function withBuilds(objects: readonly GraphObject[]): readonly GraphObjec
     const hasOtherBuild = digest && running.get(tagOf(object))?.some(({ facts }) => !facts?.digests.startsWith(digest))
     return hasOtherBuild ? { ...object, version: `${object.version ?? ""}@${digest}` } : object
   })
+}
+
+/** A card has one note, and the one about a missing owner matters least. */
+export const hasRoomForNote = ({ detail }: GraphObject): boolean =>
+  detail === undefined || (typeof detail === "object" && detail.say === "noOwner")
+
+/** Says on a Pod that the registry now has another image under the tag that it runs. */
+export const withMovedTags = (objects: readonly GraphObject[], pushed: readonly HeldImage[]): readonly GraphObject[] =>
+  objects.map((object) => {
+    const { images, digests } = object.facts ?? {}
+    const hasMoved = digests && pushed.some(({ name, digest }) => name === images && digest !== digests)
+    return hasMoved && hasRoomForNote(object) ? { ...object, detail: { say: "tagMoved" } } : object
+  })
+
+/** The selector that its author wrote, without the label that a Deployment adds for each ReplicaSet. */
+export function selectorOf(controller: ApiObject): string | undefined {
+  const { selector } = (controller as { readonly spec?: { readonly selector?: SelectorObject } }).spec ?? {}
+  const labels = Object.entries(selector?.matchLabels ?? {}).filter(([key]) => key !== "pod-template-hash")
+  if (labels.length === 0 || selector?.matchExpressions?.length) return undefined
+  return selectorText(fromMap(Object.fromEntries(labels)))
 }
 
 /** A controller counts neither a Pod that is being deleted nor one that has finished. */

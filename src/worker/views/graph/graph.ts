@@ -1,24 +1,23 @@
 import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
-import type { IService } from "kubernetes-models/v1"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { isCustom } from "../../../world/cluster/etcd-keys.ts"
-import type { DiagramRequest, Fact, GraphEdge, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { DiagramRequest, Fact, GraphEdge, GraphObject, HeldImage, ObjectGraph } from "../../protocol/diagram.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { allocationOf } from "./allocation.ts"
 import type { GraphKind, Reference } from "./contract.ts"
 import { customResource } from "./kinds/custom-resource.ts"
 import { graphKindOf } from "./kinds/index.ts"
 import { hiddenAddonPermissions } from "./kinds/rbac.ts"
-import { ObjectIndex, pluralOf, podKey } from "./object-index.ts"
+import { ObjectIndex, pluralOf } from "./object-index.ts"
 import type { Degradations } from "../degradations.ts"
-import { closedPortFault } from "./closed-port.ts"
+import { withClosedPort, withIdleEndpoints } from "./closed-port.ts"
 import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
 import { withStopReason, type ProbeReader } from "../probes.ts"
 import type { PodActivity } from "../pod-activity.ts"
 import { callsBetween } from "./calls.ts"
 import { deletionOf, terminatingFrames } from "./deletion.ts"
-import { versionOf, withBuilds, withSlots } from "./desired-state.ts"
+import { selectorOf, versionOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
 import { edgesByRules } from "./service-rules.ts"
 import type { Tables } from "../../../machine/net/netfilter.ts"
 import { nodeStatus } from "../node-view.ts"
@@ -35,13 +34,15 @@ interface Described {
   readonly references: readonly Reference[]
 }
 
-interface GraphOptions extends Pick<DiagramRequest, "include" | "withoutPods" | "withoutCauses"> {
+interface GraphOptions extends Pick<DiagramRequest, "hiddenNames" | "include" | "withoutPods" | "withoutCauses"> {
   /** What only the machines know. */
   readonly runtime?: RuntimeFacts | undefined
   readonly probes?: ProbeReader | undefined
   readonly delivery?: DeliveryFacts | undefined
   /** The netfilter tables of the nodes, by name. */
   readonly tables?: ReadonlyMap<string, Tables> | undefined
+  /** The images in the registry, if they are drawn. */
+  readonly pushed?: readonly HeldImage[] | undefined
   /** The time of day. */
   readonly instant?: number | undefined
   readonly activityOf?: ((pods: readonly Pod[]) => PodActivity) | undefined
@@ -55,6 +56,7 @@ export function viewGraph(
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
   {
+    hiddenNames = [],
     include = [],
     withoutPods = false,
     withoutCauses = false,
@@ -62,6 +64,7 @@ export function viewGraph(
     probes,
     delivery,
     tables = new Map(),
+    pushed = [],
     instant,
     strain,
     activityOf,
@@ -69,9 +72,13 @@ export function viewGraph(
 ): ObjectGraph {
   const index = new ObjectIndex(objects.all)
   const hiddenKeys = hiddenAddonPermissions(index, hiddenNamespaces)
+  const hasHiddenName = (key: string): boolean =>
+    hiddenNames.length > 0 &&
+    index.ancestry(key).some((each) => hiddenNames.includes(each.slice(each.indexOf("/") + 1)))
   const isVisible = (key: string, namespace = ""): boolean =>
     !(withoutPods && pluralOf(key) === "pods") &&
-    (!(hiddenNamespaces.includes(namespace) || hiddenKeys.has(key)) || include.some((prefix) => key.startsWith(prefix)))
+    (!(hiddenNamespaces.includes(namespace) || hiddenKeys.has(key) || hasHiddenName(key)) ||
+      include.some((prefix) => key.startsWith(prefix)))
   const visible = [...index.all]
     .filter(([key, { metadata }]) => isVisible(key, metadata.namespace) && drawnKindOf(key) && !isApplicationKey(key))
     .map(([key, object]) => ({ key, order: `${orderOf(object)} ${key}` }))
@@ -84,9 +91,9 @@ export function viewGraph(
   const described = keys
     .flatMap((key) => describeObject(key, objects, index) ?? [])
     .map((each): Described => {
-      if (withoutCauses) return { ...each, object: { ...each.object, problem: undefined } }
+      if (withoutCauses) return { ...each, object: withoutCause(each.object) }
       if (runtime && each.object.role === "service" && each.object.look !== "terminating")
-        return withClosedPort(each, index, runtime)
+        return { ...each, object: withClosedPort(each.object, each.references, index, runtime) }
       if (each.object.role !== "pod") return each
       const pod = index.all.get(each.object.key) as Pod
       const card = withStopReason(each.object, pod, { kills: objects.probeKillsOf(pod), workers: probes?.(pod) ?? [] })
@@ -103,8 +110,11 @@ export function viewGraph(
   const declared = connect(described, index)
   // A node that has lost contact keeps old rules, which say nothing about the others.
   const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
+  const explained = withoutCauses
+    ? declared.objects
+    : withMovedTags(runtime ? withIdleEndpoints(declared, index, runtime) : declared.objects, pushed)
   const connected = {
-    objects: withoutPods ? declared.objects : withSlots(withBuilds(declared.objects), index, instant),
+    objects: withoutPods ? declared.objects : withSlots(withBuilds(explained), index, instant),
     edges: edgesByRules(declared, inContact),
   }
   const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)
@@ -121,6 +131,13 @@ export function viewGraph(
   }
 }
 
+const causalDetails: readonly string[] = ["holdsScaleDown", "atMaximum"]
+
+function withoutCause(object: GraphObject): GraphObject {
+  const isCausal = typeof object.detail === "object" && causalDetails.includes(object.detail.say)
+  return { ...object, problem: undefined, ...(isCausal && { detail: undefined }) }
+}
+
 const createdNamespaces = ({ all }: ObjectIndex): readonly string[] =>
   [...all.keys()].flatMap((key) => /^namespaces\/(?!kube-|default$)(.+)/.exec(key)?.[1] ?? []).slice(0, othersMax)
 
@@ -133,13 +150,6 @@ function isInContact({ all }: ObjectIndex, name: string): boolean {
 function podSpecOf(object: ApiObject): Pod["spec"] | undefined {
   const { spec } = object as { readonly spec?: { readonly template?: Partial<Pod> } }
   return object.kind === "Pod" ? (object as Pod).spec : spec?.template?.spec
-}
-
-function withClosedPort({ object, references }: Described, index: ObjectIndex, runtime: RuntimeFacts): Described {
-  const ready = new Set(references.filter(({ inactive }) => !inactive).map(({ key }) => key))
-  const endpoints = index.podsIn(object.namespace).filter((pod) => ready.has(podKey(pod)))
-  const problem = closedPortFault(index.all.get(object.key) as Served<IService>, endpoints, runtime)
-  return { object: problem ? { ...object, look: "failed", problem } : object, references }
 }
 
 export const drawnKindOf = (key: string): GraphKind | undefined =>
@@ -174,6 +184,7 @@ export function describeObject(key: string, objects: ObjectTracker, index: Objec
       look: view.look,
       workload,
       version: kind === customResource ? undefined : versionOf(podSpecOf(source)),
+      ...(isController && kind !== customResource && content.wanted !== undefined && { selector: selectorOf(source) }),
       ...content,
       ...deletionOf(source, content.status),
     },

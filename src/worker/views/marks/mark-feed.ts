@@ -9,8 +9,8 @@ interface FrameSources extends Omit<MarkSources, "machines"> {
   readonly showsMachines: boolean
 }
 
-/** Nothing announces that a file was written. While files are the subject, they are read this often. */
-const filesInterval = millis(500)
+/** Nothing announces that a file was written, or that memory has grown. While they are the subject, they are read this often. */
+const pollInterval = millis(500)
 
 const isBusy = ({ kubelet }: Machine): boolean =>
   kubelet !== undefined && (isSyncing(kubelet) || hasUnsettledProbe(kubelet.state))
@@ -26,7 +26,7 @@ export class MarkFeed {
   #sent = ""
   /** Whether the marks may have changed by the next frame, whatever the kubelets are doing then. */
   #isUnsettled = false
-  #filesPeriod = 0
+  #pollPeriod = 0
 
   add(data: DiagramData, { showsMachines, ...sources }: FrameSources): DiagramData {
     const { kernel, request } = sources
@@ -35,10 +35,10 @@ export class MarkFeed {
     const readsMachines = showsMachines && !request.withoutCauses && !request.withoutPods
     const machines = readsMachines ? machinesOf(kernel) : undefined
     const hasWork = [...(machines?.values() ?? [])].some(isBusy)
-    const showsFiles = request.marks?.config === "all" || request.marks?.storage === "all"
-    const filesPeriod = showsFiles ? Math.floor(kernel.now / filesInterval) : 0
-    if (!data.graph && !hasWork && !this.#isUnsettled && filesPeriod === this.#filesPeriod) return data
-    this.#filesPeriod = filesPeriod
+    const { config, storage, memory } = request.marks ?? {}
+    const pollPeriod = [config, storage, memory].includes("all") ? Math.floor(kernel.now / pollInterval) : 0
+    if (!data.graph && !hasWork && !this.#isUnsettled && pollPeriod === this.#pollPeriod) return data
+    this.#pollPeriod = pollPeriod
     const { probeRuns, ...marks } = viewMarks(this.#graph, { ...sources, machines })
     const hasLateNode = Object.values(marks.nodes).some(({ isHeartbeatLate }) => isHeartbeatLate)
     this.#isUnsettled = hasWork || hasLateNode || Object.keys(probeRuns).length > 0

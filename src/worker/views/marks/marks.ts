@@ -7,6 +7,7 @@ import type { ObjectTracker } from "../object-changes.ts"
 import { runningContainers } from "./containers.ts"
 import { isHeartbeatLate } from "./late-heartbeats.ts"
 import type { Machine } from "./machines.ts"
+import { nodeMemory, podMemory } from "./memory-use.ts"
 import { podProbes } from "./pod-probes.ts"
 import { podProgress } from "./pod-progress.ts"
 import { configMapSummary, podSettings } from "./pod-settings.ts"
@@ -43,7 +44,9 @@ export function viewMarks(graph: ObjectGraph, sources: MarkSources): Marks {
     const progress = podProgress(card, pod, machine, kernel)
     const probes = machine && request.marks?.probes ? podProbes(card, pod, machine, request.marks.probes) : []
     for (const { mark, runs } of probes) probeRuns[mark.id] = runs
+    const memory = machine && request.marks?.memory && podMemory(pod, machine, kernel.now)
     const marks: PodMarks = {
+      ...(memory && { memory }),
       ...(progress && { progress }),
       ...(probes.length > 0 && { probes: probes.map(({ mark }) => mark) }),
       ...(machine && attachmentsOf(pod, machine, sources)),
@@ -79,11 +82,19 @@ function configMapsOf(graph: ObjectGraph, { objects, request, machines }: MarkSo
   )
 }
 
-function nodeMarks({ kernel, objects, machines }: MarkSources, waiting: readonly WaitingPod[]): Marks["nodes"] {
+function nodeMarks(
+  { kernel, objects, request, machines }: MarkSources,
+  waiting: readonly WaitingPod[],
+): Marks["nodes"] {
   const nodes: Record<string, NodeMarks> = {}
   for (const [name, rejections] of rejectionsByNode(kernel, machines ? waiting : [])) nodes[name] = { rejections }
-  for (const node of objects.nodeViews())
-    if (isHeartbeatLate(node, kernel.now)) nodes[node.name] = { ...nodes[node.name], isHeartbeatLate: true }
+  for (const node of objects.nodeViews()) {
+    const { name } = node
+    if (isHeartbeatLate(node, kernel.now)) nodes[name] = { ...nodes[name], isHeartbeatLate: true }
+    const machine = request.marks?.memory && machines?.get(name)
+    const memory = machine && nodeMemory(machine, kernel.now)
+    if (memory) nodes[name] = { ...nodes[name], memory }
+  }
   return nodes
 }
 

@@ -4,8 +4,11 @@ import { isReported, type FollowedRequest } from "../../observers/packets/journe
 import { nodeOfPort, type Journey, type Loss } from "../../protocol/visits.ts"
 import { podDependencies } from "../graph/pod-dependencies.ts"
 
-/** How long a place stays marked after a loss. The mark goes sooner once requests get through there again. */
-const spans = { usual: seconds(10), ifRecovered: seconds(3) }
+/**
+ * How long a place stays marked after a loss. The mark goes sooner once requests get through there again. The browser's
+ * stays longer, as its error page does.
+ */
+const spans = { usual: seconds(10), ofBrowser: seconds(60), ifRecovered: seconds(1.5) }
 const lossesMax = 24
 
 function failureOf({ trace }: FollowedRequest): Loss["failure"] {
@@ -50,13 +53,9 @@ export class RecentLosses {
   readonly #entries = new Map<string, Entry>()
 
   addServed(journey: Journey): void {
-    for (const [key, entry] of this.#entries) {
-      if (!disproves(journey, entry.loss)) continue
-      entry.hasRecovered = true
-      // The learner's own requests are few, and the latest is what counts.
-      if (journey.source === entry.loss.source && ["browser", "terminal"].includes(journey.source))
-        this.#entries.delete(key)
-    }
+    // The learner's own requests are few, and the latest is what counts.
+    if (["browser", "terminal"].includes(journey.source)) this.forget(journey.source)
+    for (const entry of this.#entries.values()) if (disproves(journey, entry.loss)) entry.hasRecovered = true
   }
 
   forget(source: string): void {
@@ -66,6 +65,7 @@ export class RecentLosses {
   add(loss: Loss, at: Micros): void {
     const key = [loss.source, loss.stops.at(-1), loss.name].join(" ")
     const known = this.#entries.get(key)?.loss
+    if (loss.source === "browser") this.forget(loss.source)
     if (!known && this.#entries.size >= lossesMax) return
     // The first request's way stays, so that the mark does not jump between the ways to one stop.
     this.#entries.set(key, { loss: { ...loss, stops: known?.stops ?? loss.stops }, at })
@@ -73,9 +73,10 @@ export class RecentLosses {
 
   /** At a high speed, marks last longer, so that they can still be seen. */
   at(now: Micros, speed: number): readonly Loss[] {
-    for (const [key, { at, hasRecovered }] of this.#entries)
-      if (now - at > (hasRecovered ? spans.ifRecovered : spans.usual) * Math.max(1, speed / 8))
-        this.#entries.delete(key)
+    for (const [key, { loss, at, hasRecovered }] of this.#entries) {
+      const span = hasRecovered ? spans.ifRecovered : loss.source === "browser" ? spans.ofBrowser : spans.usual
+      if (now - at > span * Math.max(1, speed / 8)) this.#entries.delete(key)
+    }
     return [...this.#entries.values()].map(({ loss }) => loss)
   }
 }

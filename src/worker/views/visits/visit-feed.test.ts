@@ -185,6 +185,24 @@ describe("the way in", () => {
     expect(journeys()).toMatchObject([{ outcome: "served", stops: ["port:node-1:30080", service, answering?.key] }])
   })
 
+  test("is marked where the browser got no answer, until a later load succeeds", () => {
+    const { cluster, watch, journeys } = watched()
+    const open = (node: string) => cluster.browse({ type: "browser/open", url: `http://${node}:30080/` })
+    cluster.sendToHost("node-3", { type: "host/hang" })
+    watch(70)
+    open("node-1")
+    watch(1)
+    // Unlike `browse`, this does not wait for the page.
+    for (let load = 0; load < 2; load++) {
+      cluster.sendToHost("laptop", { type: "browser/open", url: "http://node-3:30080/" })
+      watch(1)
+    }
+    expect(journeys().map(({ outcome }) => outcome)).toEqual(["served", "unknown", "waiting"])
+    expect(watch(45).losses).toMatchObject([{ source: "browser", failure: "silence" }])
+    open("node-1")
+    expect(watch(1).losses).toEqual([])
+  })
+
   test("is a load balancer, which leaves out a node that is off", () => {
     const { cluster, watch, journeys } = watched()
     cluster.sendToHost("node-3", { type: "host/crash" })

@@ -35,7 +35,9 @@ export const directionShape = record({
   include: optional(
     described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
   ),
-  exclude: optional(described("Namespaces that are not drawn", list(key, { max: 10 }))),
+  exclude: optional(
+    described("Namespaces that are not drawn, or workloads and Services as NAMESPACE/NAME", list(key, { max: 10 })),
+  ),
   camera: optional(described("The cards to bring into view", list(key, { max: 10 }))),
   metrics: optional(described("The tab of the Metrics view", oneOf(...metricsTabs))),
   workload: optional(described("The workload that the Metrics view shows, as NAMESPACE/NAME", key)),

@@ -84,9 +84,9 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
       return t(`views>relation>${state}`, { verb: t(`views>edge>${type}`), kind, name })
     })
     const more = edges.length > relations.length && t("views>more", { count: edges.length - relations.length })
-    const calls = (callsFrom.get(object.key) ?? []).slice(0, edgesDescribedMax).map(({ to, isFailing }) => {
+    const calls = (callsFrom.get(object.key) ?? []).slice(0, edgesDescribedMax).map(({ to, isFailing, isBlocked }) => {
       const { kind, name } = objects.get(to) ?? {}
-      return t(isFailing ? "views>call>failing" : "views>call>answered", { kind, name })
+      return t(`views>call>${isBlocked ? "blocked" : isFailing ? "failing" : "answered"}`, { kind, name })
     })
     const description = descriptions.get(object) ?? describe(t, object)
     descriptions.set(object, description)

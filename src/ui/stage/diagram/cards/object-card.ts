@@ -96,12 +96,15 @@ export const seenSpan = (t: Text, seen: Seen): Span => ({
 type ShownFact = Exclude<CardFact, "processes">
 
 /** The facts that the lesson or the user has asked for, and that the object has. */
-function shownFacts({ t, display }: Sheet, { pod, address, facts, seen }: GraphObject): readonly [ShownFact, string][] {
+function shownFacts(
+  { t, display }: Sheet,
+  { pod, address, facts, selector, seen }: GraphObject,
+): readonly [ShownFact, string][] {
   const clusterIp = /^[\d.]+/.exec(address ?? "")?.[0]
   const values: Readonly<Record<ShownFact, string | false | undefined>> = {
     ips: pod ? pod.ip || (!seen && t("views>card>noIp")) : clusterIp,
     ports: facts?.ports,
-    labels: facts?.labels,
+    labels: selector ? t("views>card>selector", { labels: selector }) : facts?.labels,
     requests: facts && (facts.requests || t("views>card>noRequests")),
     limits: facts?.limits,
     priority: facts?.priority,

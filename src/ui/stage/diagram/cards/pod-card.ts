@@ -109,7 +109,7 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
     ...card,
     rows: [
       ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
-      ...podMarkRows(sheet, object, width - sheet.insetOf(card)),
+      ...podMarkRows(sheet, appearance, width - sheet.insetOf(card)),
       isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
       density.level < level.packed ? detailRow(sheet, factText(t, object.lastRestart), "plain") : [],
       problemRow(sheet, factText(t, problem)),

@@ -5,16 +5,19 @@ import type { Card, Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
+import type { Appearance } from "./appearance.ts"
+import { memoryRow, memoryText } from "./memory-gauge.ts"
 import { attachmentRows, attachmentTexts } from "./pod-attachments.ts"
 import { probeRow, probeText } from "./pod-probes.ts"
 import { progressRow, progressText } from "./pod-progress.ts"
 
-export function podMarkRows(sheet: Sheet, object: GraphObject, room: number): readonly Row[] {
+export function podMarkRows(sheet: Sheet, { object, colour }: Appearance, room: number): readonly Row[] {
   const { progress, probes = [] } = object
   return [
     progressRow(sheet, progress, room),
     ...(sheet.showsDetail("probes", level.dense) ? probes.map((probe) => probeRow(sheet, probe, room)) : []),
     ...attachmentRows(sheet, object, room),
+    sheet.density.level < level.packed ? memoryRow(sheet, object.memory, colour) : [],
   ]
 }
 
@@ -24,6 +27,7 @@ export function podMarkSentences({ t }: Sheet, object: GraphObject): string {
     progressText(t, progress),
     ...probes.map((probe) => probeText(t, probe)),
     ...attachmentTexts(t, object),
+    memoryText(t, object.memory),
   )
 }
 

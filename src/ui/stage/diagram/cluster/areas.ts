@@ -4,13 +4,13 @@ import { groupBy } from "../../../../core/base/group.ts"
 import type { Role } from "../../../../worker/protocol/diagram.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { isHealthy } from "../cards/machine-cards.ts"
-import { objectCard, problemRow, terminatingPhrase } from "../cards/object-card.ts"
+import { detailRow, objectCard, problemRow, terminatingPhrase } from "../cards/object-card.ts"
 import { podCard, podHeight } from "../cards/pod-card.ts"
 import { columnsOf, flow as placeInLines, slots, type Area } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { factText } from "../scene.ts"
+import { factText, sentences } from "../scene.ts"
 import { areSettled, podAreaId, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
 import { apiServerService } from "./membership.ts"
@@ -149,9 +149,15 @@ function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: read
     const host = hosts.find(({ name }) => name === pod.object.pod?.node)
     if (!host || isHealthy(host)) return { card, width }
     const fault = t(`views>cluster>machine>${host.condition === "up" ? "cut" : host.condition}`, { node: host.name })
-    const rows = [...card.rows, problemRow(sheet, fault)]
+    const belief = pod.object.look === "ready" ? t("views>cluster>stillReady") : ""
+    const rows = [...card.rows, problemRow(sheet, fault), detailRow(sheet, belief, "label")]
     return {
-      card: { ...card, marks: ["problem", "dashed"] as const, rows, description: `${card.description} ${fault}.` },
+      card: {
+        ...card,
+        marks: ["problem", "dashed"] as const,
+        rows,
+        description: sentences(card.description, fault, belief),
+      },
       width,
     }
   })

@@ -1,5 +1,6 @@
-// Requests against allocatable: what the scheduler counts, not what containers use.
+// Requests against allocatable, which is what the scheduler counts. Where limits are shown, the memory in use follows.
 import type { Allocation, GraphObject, NodeResource } from "../../../../worker/protocol/diagram.ts"
+import { memoryRow } from "../cards/memory-gauge.ts"
 import { phrase, present, row, text, type BarSpan, type Card, type Row, type Span } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -90,7 +91,9 @@ export function meterCard(
 ): Card | undefined {
   const { t, density } = sheet
   const allocation = facts.graph.allocation[node]
-  if (!allocation || meters.length === 0) return undefined
+  const inUse = memoryRow(sheet, facts.graph.nodeMarks?.[node]?.memory, "var(--accent)")
+  const card: Card = { id: `meters:${node}`, frame: "none", rows: [inUse] }
+  if (!allocation || meters.length === 0) return inUse.length > 0 ? card : undefined
   const pieces = meters.map((meter) => {
     const { resource, amountWidth } = meter
     const name = t(`views>meter>${resource}>name`)
@@ -120,5 +123,5 @@ export function meterCard(
       : [...worded, ...captioned]
   const hasBar = (each: Row): boolean => each.some(({ align }) => align === "fill")
   const rows = forms.find((form) => form.every((each) => rowWidth(each) + (hasBar(each) ? barSlack : 0) <= width))
-  return { id: `meters:${node}`, frame: "none", rows: rows ?? bare }
+  return { ...card, rows: [...(rows ?? bare), inUse] }
 }

@@ -16,6 +16,8 @@ export const channelId = "channel"
 export const floorId = "floor"
 
 const laneGap = 6
+/** Between a wire and a card that it passes. */
+const detourGap = 12
 /** The wires of more Services than this cannot be followed by eye. */
 const wiredMax = 2
 
@@ -68,7 +70,8 @@ export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
     const wire = { ...link, purpose: "flow", isVertical: true, isTunnel: link.from.startsWith("tunnel:") } as const
     if (!isPod(link.to) || !pod) {
       const start = bottomOf(from)
-      return { ...wire, points: [start, { x: link.to === flow.band ? start.x : centre(to).x, y: to.y }] }
+      const end = { x: link.to === flow.band ? start.x : centre(to).x, y: to.y }
+      return { ...wire, points: [start, ...detour(sheet, start, end), end] }
     }
     const siblings = senders.filter((sender) =>
       links.some((each) => each.from === sender && boxes.get(each.to)?.parent === pod.parent),
@@ -85,6 +88,26 @@ export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
       isOnDemand: !keepsWires(link.from) || to.y >= controlTop,
     }
   })
+}
+
+/** The corners that lead past a row which the wire skips. Behind a card of that row, it would seem to go through it. */
+function detour({ boxes, pane }: Sheet, start: Point, end: Point): readonly Point[] {
+  const skipped = boxes
+    .filter(({ subject, lines, rect }) => subject === undefined && lines.length > 0 && rect.y > start.y)
+    .map(({ rect }) => rect)
+    .filter(({ y, height }) => y + height < end.y)
+  const touches = (left: number, right: number): boolean =>
+    skipped.some(({ x, width }) => x - detourGap < right && left < x + width + detourGap)
+  if (!touches(Math.min(start.x, end.x), Math.max(start.x, end.x))) return []
+  const lengthVia = (x: number): number => Math.abs(x - start.x) + Math.abs(x - end.x)
+  const [x] = [end.x, start.x, ...skipped.flatMap((card) => [card.x - detourGap, card.x + card.width + detourGap])]
+    .filter((each) => each > 0 && each < pane.width && !touches(each, each))
+    .toSorted((a, b) => lengthVia(a) - lengthVia(b))
+  if (x === undefined) return []
+  return [
+    { x, y: Math.min(...skipped.map(({ y }) => y)) },
+    { x, y: Math.max(...skipped.map(({ y, height }) => y + height)) },
+  ]
 }
 
 const subjectOfParent = ({ parent = "" }: Box): string => parent.slice(groupId("").length)

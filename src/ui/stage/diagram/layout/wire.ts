@@ -14,6 +14,8 @@ export interface Wire {
   /** Whether its curves leave and arrive vertically. */
   readonly isVertical?: boolean
   readonly isTunnel?: boolean
+  /** It ends at a bar instead of an arrowhead. */
+  readonly isBlocked?: boolean | undefined
   readonly state: GraphEdge["state"]
   readonly colour?: string | undefined
   readonly label?: string | undefined
@@ -108,11 +110,13 @@ export const pointsAlong = (shape: Shape): readonly Point[] =>
     return Array.from({ length: steps + 1 }, (_, i) => pointOnCurve(piece, i / steps))
   })
 
-/** The SVG path of the arrowhead at a wire's end. */
-export function arrowheadOf({ points, isVertical }: Shape): string {
+/** The SVG path of the arrowhead or the bar at a wire's end. */
+export function arrowheadOf({ points, isVertical, isBlocked }: Shape & Pick<Wire, "isBlocked">): string {
   const [before, tip] = points.slice(-2)
   if (!before || !tip) return ""
   const dx = isVertical && tip.y !== before.y ? 0 : Math.sign(tip.x - before.x)
   const dy = dx === 0 ? Math.sign(tip.y - before.y) : 0
+  if (isBlocked)
+    return `M${tip.x + 8 * dy} ${tip.y + 8 * dx}l${-4 * dx} ${-4 * dy}l${-16 * dy} ${-16 * dx}l${4 * dx} ${4 * dy}z`
   return `M${tip.x} ${tip.y}l${-6 * dx - 3.5 * dy} ${-6 * dy - 3.5 * dx}l${7 * dy} ${7 * dx}z`
 }

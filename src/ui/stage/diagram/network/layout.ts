@@ -1,3 +1,4 @@
+import { groupBy } from "../../../../core/base/group.ts"
 import type { NetworkFacts, Peer, Reach } from "../../../../worker/protocol/network.ts"
 import { detailRow, statusOf } from "../cards/object-card.ts"
 import { column } from "../layout/arrange.ts"
@@ -61,7 +62,14 @@ function drawConnections(
     { side: "from", connections: into, x: margin },
     { side: "to", connections: outOf, x: margin + 2 * (cell + columnGap) },
   ] as const
+  const hasNamespaces = [...into, ...outOf].some(({ peer }) => peer.namespace !== chosen.namespace)
   const cardsOf = ({ side, connections }: (typeof sides)[number]): readonly Card[] =>
+    [...groupBy(connections, ({ peer }) => peer.namespace)].flatMap(([namespace, own]): readonly Card[] => {
+      const rows = [detailRow(sheet, namespace && t("views>application>namespace", { namespace }))]
+      const heading: Card = { id: `${side}:namespace:${namespace}`, frame: "none", rows }
+      return [...(hasNamespaces && namespace !== "" ? [heading] : []), ...peerCards(side, own)]
+    })
+  const peerCards = (side: "from" | "to", connections: readonly Connection[]): readonly Card[] =>
     connections.flatMap(({ peer, reach: { verdict, ports } }): Card[] => {
       if (verdict === "self") return []
       const words = t(`views>network>verdict>${verdict}`, { ports })
@@ -109,9 +117,10 @@ function drawConnections(
         const rect = sheet.rects.get(id)
         const state = verdict === "blocked" ? "broken" : verdict === "mixed" ? "inactive" : "active"
         const ends = side === "from" ? { from: id, to: centre.id } : { from: centre.id, to: id }
-        return (
-          rect && { ...ends, state, points: side === "from" ? across(rect, middle, true) : across(middle, rect, true) }
-        )
+        if (!rect) return undefined
+        const points = side === "from" ? across(rect, middle, true) : across(middle, rect, true)
+        // The wires into the chosen workload share their end, where a bar would seem to block them all.
+        return { ...ends, state, points, isBlocked: verdict === "blocked" && side === "to" }
       }),
     ),
   )

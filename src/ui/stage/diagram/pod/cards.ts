@@ -47,7 +47,8 @@ export function networkCard(sheet: Sheet, { object }: PodDetail, services: reado
 /** One container with its state, probes and mounts. */
 export function containerCard(sheet: Sheet, container: ContainerDetail, pod: string): Card {
   const { t, density } = sheet
-  const { name, type, image, look, state, problem, restarts, ports, requests, limits, mounts } = container
+  const { name, type, image, look, state, problem, restarts, command, ports, listening, requests, limits, mounts } =
+    container
   const kind = t(`views>container>${type}>name`)
   const status = restarts > 0 ? `${state} · ${t("pod>restarts", { count: restarts })}` : state
   const lastRestart = problem ? "" : factText(t, container.lastRestart)
@@ -67,8 +68,13 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
   })
   const mountText = ({ path, readOnly }: ContainerDetail["mounts"][number]): string =>
     path === "" ? t("views>pod>environment") : t(readOnly ? "views>pod>mountReadOnly" : "views>pod>mount", { path })
+  const opened = listening.map(({ port, isLoopback }) =>
+    t(isLoopback ? "views>pod>listensLocally" : "views>pod>listens", { port }),
+  )
   const left = [
     phrase(text(facts, "reference", density.small)),
+    ...present(command && phrase(text(t("views>pod>command"), "muted", density.small), badge(command, "flag"))),
+    ...present(opened.length > 0 && phrase(text(opened.join(" · "), "label", density.small))),
     ...probes.map((probe) => statusOf(sheet, probe.look, probe.words)),
   ]
   const right = mounts.map((mount, i): Phrase => ({
@@ -84,6 +90,8 @@ export function containerCard(sheet: Sheet, container: ContainerDetail, pod: str
       `${kind} ${name}: ${status}`,
       lastRestart,
       facts,
+      command && `${t("views>pod>command")} ${command}`,
+      ...opened,
       ...probes.map(({ words }) => words),
       ...mounts.map((mount) => `${mountText(mount)}: ${mount.volume}`),
       factText(t, problem),

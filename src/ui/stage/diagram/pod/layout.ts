@@ -133,10 +133,18 @@ function placeParts(sheet: Sheet, { detail, services }: PodFacts, area: Area, co
 }
 
 function wiresOf({ rects }: Sheet, { containers, volumes }: PodDetail, colour: string): readonly Wire[] {
-  const wires = containers.flatMap(({ name, ports, mounts, look }): Omit<Wire, "points">[] => [
-    ...ports.slice(0, 1).map((label): Omit<Wire, "points"> => {
-      return { from: networkId, to: containerId(name), state: look === "ready" ? "active" : "inactive", label, colour }
-    }),
+  const wires = containers.flatMap(({ name, ports, listening, mounts, look }): Omit<Wire, "points">[] => [
+    ...(listening.length > 0 ? listening.map(({ port }) => `:${port}`) : ports)
+      .slice(0, 1)
+      .map((label): Omit<Wire, "points"> => {
+        return {
+          from: networkId,
+          to: containerId(name),
+          state: look === "ready" ? "active" : "inactive",
+          label,
+          colour,
+        }
+      }),
     ...mounts.map(({ volume }, i): Omit<Wire, "points"> => {
       const state = volumes.find(({ id }) => id === volume)?.problem ? "broken" : "active"
       return { from: containerId(name), anchor: mountId(name, i), to: volumeId(volume), state }

@@ -3,28 +3,17 @@
 import type { Journey } from "../../../../worker/protocol/visits.ts"
 import type { Layout } from "../layout/layout.ts"
 import type { Point } from "../rect.ts"
-import { courseOf, distancesAlong } from "./course.ts"
-
-interface Dot {
-  readonly element: HTMLElement
-  readonly lastStop: string | undefined
-  /** Where it ends. */
-  readonly end: Point
-  readonly arrival: Promise<unknown>
-}
+import { courseOf, distancesAlong, type Course } from "./course.ts"
 
 const dotsMax = 90
 const pixelsPerMilli = 0.26
 const travelMillis = { min: 450, max: 1_100 }
+const queueMillis = 150
 const endMillis = { served: 220, lost: 1_100, unknown: 300 }
 
-/** The compositor cannot run two animations of one element, so the earlier one is cancelled. */
-function animate(element: HTMLElement, keyframes: Keyframe[], duration: number, delay = 0): Animation {
-  for (const earlier of element.getAnimations()) earlier.cancel()
-  return element.animate(keyframes, { duration, delay, fill: "forwards" })
-}
-
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
+
+const shownAt = (point: Point): Keyframe => ({ transform: at(point), opacity: 1 })
 
 /** Waiting requests stand side by side, so that a queue is seen to grow. */
 function placeInQueue({ x, y }: Point, id: number): Point {
@@ -32,80 +21,127 @@ function placeInQueue({ x, y }: Point, id: number): Point {
   return { x: x + (place % 2 === 0 ? 1 : -1) * Math.ceil(place / 2) * 10, y: y - 6 }
 }
 
+function keyframesAlong({ points }: Course): Keyframe[] {
+  const distances = distancesAlong(points)
+  const length = distances.at(-1) || 1
+  return points.map((point, i) => ({ ...shownAt(point), offset: (distances[i] ?? 0) / length }))
+}
+
+/** One request's element. It travels, waits as a ring if it has no outcome yet, and ends. */
+class Dot {
+  readonly element = document.createElement("div")
+  /** The request as it was last reported. */
+  journey: Journey
+  #phase: "travelling" | "waiting" | "ending" = "travelling"
+  #course: Course
+  /** It is kept, because `getAnimations` would make the browser compute styles at once. */
+  #animation: Animation | undefined
+  readonly #onRemoved: () => void
+
+  constructor(journey: Journey, course: Course, onRemoved: () => void) {
+    this.journey = journey
+    this.#course = course
+    this.#onRemoved = onRemoved
+    this.element.className = "request-dot"
+    this.element.dataset["source"] = journey.source
+    this.element.dataset["end"] = course.end
+  }
+
+  travel(delay: number): void {
+    const length = distancesAlong(this.#course.points).at(-1) ?? 0
+    const duration = Math.min(travelMillis.max, Math.max(travelMillis.min, length / pixelsPerMilli))
+    this.#animate(keyframesAlong(this.#course), { duration, delay }, () => this.#settle())
+  }
+
+  update(journey: Journey): void {
+    this.journey = journey
+    if (this.#phase === "waiting" && journey.outcome !== "waiting") this.#settle()
+  }
+
+  /** Follows the cards to their new places. */
+  reroute(layout: Layout): void {
+    if (this.#phase === "ending") return
+    const course = courseOf(layout, this.journey, this.journey.outcome === "served")
+    // At another card, it would seem to have gone there.
+    if (course?.end !== this.#course.end) return this.remove()
+    if (JSON.stringify(course.points) === JSON.stringify(this.#course.points)) return
+    this.#course = course
+    const keyframes = this.#phase === "waiting" ? [shownAt(this.#queued)] : keyframesAlong(course)
+    if (this.#animation?.effect instanceof KeyframeEffect) this.#animation.effect.setKeyframes(keyframes)
+  }
+
+  remove(): void {
+    this.#animation?.cancel()
+    this.element.remove()
+    this.#onRemoved()
+  }
+
+  get #end(): Point {
+    return this.#course.points.at(-1) ?? { x: 0, y: 0 }
+  }
+
+  get #queued(): Point {
+    return placeInQueue(this.#end, this.journey.id)
+  }
+
+  /** A served request sinks into its Pod, a lost one becomes a cross, and any other waits as a ring. */
+  #settle(): void {
+    const { outcome } = this.journey
+    const [end, queued] = [this.#end, this.#queued]
+    const from = this.#phase === "waiting" ? queued : end
+    this.element.dataset["outcome"] = outcome
+    this.#phase = outcome === "waiting" ? "waiting" : "ending"
+    if (outcome === "waiting") return this.#animate([shownAt(end), shownAt(queued)], { duration: queueMillis })
+    const isLost = outcome === "lost"
+    const to = isLost ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - 26 } : { ...from, y: end.y + 6 }
+    const keyframes = [
+      shownAt(from),
+      { opacity: 1, offset: isLost ? 0.6 : 0 },
+      { transform: `${at(to)} scale(${isLost ? 1 : 0.3})`, opacity: 0 },
+    ]
+    this.#animate(keyframes, { duration: endMillis[outcome] }, () => this.remove())
+  }
+
+  /** The compositor cannot run two animations of one element, so the earlier one is cancelled. */
+  #animate(keyframes: Keyframe[], timing: EffectTiming, onFinish?: () => void): void {
+    this.#animation?.cancel()
+    this.#animation = this.element.animate(keyframes, { ...timing, fill: "forwards" })
+    if (onFinish) this.#animation.addEventListener("finish", onFinish, { once: true })
+  }
+}
+
 export class Dots {
   readonly #layer: HTMLElement
-  /** Those whose outcome is not known yet. */
-  readonly #waiting = new Map<number, Dot>()
+  /** By the ID of the request. */
+  readonly #dots = new Map<number, Dot>()
 
   constructor(layer: HTMLElement) {
     this.#layer = layer
   }
 
-  /** Starts a request's dot after `delayMillis`, or ends the one that waits. */
+  /** Starts a request's dot after `delayMillis`, or tells the one that it has of its outcome. */
   show(journey: Journey, layout: Layout, delayMillis: number): void {
     const { id, stops, outcome } = journey
-    const known = this.#waiting.get(id)
-    this.#waiting.delete(id)
+    const known = this.#dots.get(id)
     // A proxy may have tried another backend since.
-    const hasMoved = known !== undefined && known.lastStop !== stops.at(-1) && outcome !== "lost"
-    if (hasMoved) known.element.remove()
-    const dot = known && !hasMoved ? known : this.#launch(journey, layout, delayMillis)
-    if (!dot) return
-    if (outcome === "waiting") this.#waiting.set(id, dot)
-    void dot.arrival.then(() => settle(dot, journey), ignoreCancellation)
+    const hasMoved = known?.journey.stops.at(-1) !== stops.at(-1) && outcome !== "lost"
+    if (known && !hasMoved) return known.update(journey)
+    known?.remove()
+    const course = courseOf(layout, journey, outcome === "served")
+    if (!course || course.points.length === 0 || this.#dots.size >= dotsMax) return
+    const dot: Dot = new Dot(journey, course, () => this.#dots.get(id) === dot && this.#dots.delete(id))
+    const colour = layout.boxes.find((box) => box.id === course.end)?.colour
+    if (colour) dot.element.style.setProperty("--identity", colour)
+    this.#dots.set(id, dot)
+    this.#layer.append(dot.element)
+    dot.travel(delayMillis)
+  }
+
+  reroute(layout: Layout): void {
+    for (const dot of this.#dots.values()) dot.reroute(layout)
   }
 
   clear(): void {
-    this.#waiting.clear()
-    this.#layer.replaceChildren()
-  }
-
-  #launch(journey: Journey, layout: Layout, delay: number): Dot | undefined {
-    const course = courseOf(layout, journey, journey.outcome === "served")
-    const end = course?.points.at(-1)
-    if (!course || !end || this.#layer.childElementCount >= dotsMax) return undefined
-    const element = this.#layer.appendChild(document.createElement("div"))
-    element.className = "request-dot"
-    element.dataset["source"] = journey.source
-    element.dataset["end"] = course.end
-    const colour = layout.boxes.find(({ id }) => id === course.end)?.colour
-    if (colour) element.style.setProperty("--identity", colour)
-    const distances = distancesAlong(course.points)
-    const length = distances.at(-1) || 1
-    const keyframes = course.points.map((point, i) => ({
-      transform: at(point),
-      opacity: 1,
-      offset: (distances[i] ?? 0) / length,
-    }))
-    const duration = Math.min(travelMillis.max, Math.max(travelMillis.min, length / pixelsPerMilli))
-    const { finished } = animate(element, keyframes, duration, delay)
-    return { element, end, lastStop: journey.stops.at(-1), arrival: finished }
+    for (const dot of this.#dots.values()) dot.remove()
   }
 }
-
-/** A served request sinks into its Pod, a lost one becomes a cross, and any other waits as a ring. */
-function settle({ element, end }: Dot, { id, outcome }: Journey): void {
-  const hasWaited = element.dataset["outcome"] === "waiting"
-  element.dataset["outcome"] = outcome
-  const queued = placeInQueue(end, id)
-  if (outcome === "waiting")
-    return void animate(
-      element,
-      [
-        { transform: at(end), opacity: 1 },
-        { transform: at(queued), opacity: 1 },
-      ],
-      150,
-    )
-  const from = hasWaited ? queued : end
-  const to = outcome === "lost" ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - 26 } : { ...from, y: end.y + 6 }
-  const keyframes = [
-    { transform: at(from), opacity: 1 },
-    { opacity: 1, offset: outcome === "lost" ? 0.6 : 0 },
-    { transform: `${at(to)} scale(${outcome === "lost" ? 1 : 0.3})`, opacity: 0 },
-  ]
-  const { finished } = animate(element, keyframes, endMillis[outcome])
-  void finished.then(() => element.remove(), ignoreCancellation)
-}
-
-function ignoreCancellation(): void {}

@@ -26,6 +26,8 @@ export function JourneyLayer({ layout }: { readonly layout: Layout }): ReactNode
 
 function DotLayer({ layout }: { readonly layout: Layout }): ReactNode {
   const layer = useRef<HTMLDivElement>(null)
+  const shown = useRef<Dots>(undefined)
+  useEffect(() => shown.current?.reroute(layout), [layout])
   const show = useEffectEvent((dots: Dots, journeys: readonly Journey[], since: number): void => {
     const span = Math.max(1, world.getState().now - since)
     const spread = Math.min(spreadMillisMax, span / 1_000)
@@ -34,6 +36,7 @@ function DotLayer({ layout }: { readonly layout: Layout }): ReactNode {
   useEffect(() => {
     if (!layer.current) return undefined
     const dots = new Dots(layer.current)
+    shown.current = dots
     const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
     const subscriptions = [
       onJourneys((journeys, since) => reducedMotion.matches || show(dots, journeys, since)),

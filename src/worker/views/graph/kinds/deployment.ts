@@ -15,12 +15,15 @@ export const deployment: GraphKind<Served<IDeployment>> = {
     const isRolling = index.ownedBy(object).some((each) => revisionOf(each, index)?.stage === "old")
     const about = { updated: status?.updatedReplicas ?? 0, desired: spec?.replicas ?? 0 }
     const pods = status?.replicas ?? 0
-    const rollout: Fact =
+    const gradual: Fact =
       pods > about.desired ? { say: "surging", about: { ...about, pods } } : { say: "rollingUpdate", about }
+    const recreates = spec?.strategy?.type === "Recreate"
+    const rollout: Fact = recreates ? { say: "recreating" } : gradual
+    const strategy: Fact | undefined = recreates ? { say: "recreates" } : undefined
     const stall = conditionMessage(status?.conditions, "Progressing", "False")
     return {
       ...readyReplicas(status?.readyReplicas, spec?.replicas),
-      detail: spec?.paused ? { say: "paused" } : isRolling ? rollout : undefined,
+      detail: spec?.paused ? { say: "paused" } : isRolling ? rollout : strategy,
       problem:
         creationFault(conditionMessage(status?.conditions, "ReplicaFailure", "True")) ??
         (stall?.includes("timed out") ? { say: "rolloutTimedOut" } : stall),

@@ -1,6 +1,6 @@
 import type { IHorizontalPodAutoscaler } from "kubernetes-models/autoscaling/v2"
 import type { Served } from "../../../../core/api/meta.ts"
-import type { Load } from "../../../protocol/diagram.ts"
+import type { Fact, Load } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 import { conditionMessage } from "../replicas.ts"
 
@@ -18,6 +18,13 @@ function loadOf({ spec, status }: Served<IHorizontalPodAutoscaler>): Load | unde
   return loads.toSorted((a, b) => ratioOf(b) - ratioOf(a))[0]
 }
 
+/** Why it has not chosen the number of replicas that the load asks for. */
+function restraintOf({ status }: Served<IHorizontalPodAutoscaler>): Fact | undefined {
+  const reasons = (status?.conditions ?? []).flatMap((each) => (each.status === "True" ? each.reason : []))
+  if (reasons.includes("ScaleDownStabilized")) return { say: "holdsScaleDown" }
+  return reasons.includes("TooManyReplicas") ? { say: "atMaximum" } : undefined
+}
+
 export const horizontalPodAutoscaler: GraphKind<Served<IHorizontalPodAutoscaler>> = {
   kind: "HorizontalPodAutoscaler",
   plural: "horizontalpodautoscalers",
@@ -30,6 +37,7 @@ export const horizontalPodAutoscaler: GraphKind<Served<IHorizontalPodAutoscaler>
     return {
       load: loadOf(autoscaler),
       status: { say: "scales", about: { min: spec.minReplicas ?? 1, max: spec.maxReplicas } },
+      detail: inactive ? undefined : restraintOf(autoscaler),
       problem: inactive?.includes("unable to compute")
         ? { say: "noMetrics", about: { cause: lastClause(inactive) } }
         : inactive,

@@ -1,0 +1,46 @@
+import { expect, test } from "vitest"
+import type { GraphObject } from "../../protocol/diagram.ts"
+import { everything, openCluster } from "../../fixtures/diagram.ts"
+import { withMovedTags } from "./desired-state.ts"
+
+const cards = { ...everything, parts: ["graph", "pod"] } as const
+
+test("an endpoint says that it has no open port, and the Pod view lists the ports that are open", async () => {
+  const { run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
+  const pods = ["web --image=nginx:1.27", "idle --image=busybox:1.37 --command -- sleep 9999"]
+  const line = pods.map((pod) => `kubectl run --expose --port=8080 ${pod}`).join("; ")
+  await run(`sleep 8; ${line}`, 40)
+  expect(["web", "idle"].map((name) => object(`pods/default/${name}`)?.detail)).toEqual([
+    { say: "noOwner" },
+    { say: "noOpenPort" },
+  ])
+  await look({ selection: "pods/default/web" })
+  expect(diagram.pod?.containers).toMatchObject([{ ports: ["8080/TCP"], listening: [{ port: 80, isLoopback: false }] }])
+  await look({ selection: "pods/default/idle" })
+  expect(diagram.pod?.containers).toMatchObject([{ command: "sleep 9999", listening: [] }])
+})
+
+test("a hidden name takes its workload, Pods and Service out of the graph, and leaves a longer name", async () => {
+  const { run, look, diagram } = await openCluster({ nodes: 1 }, cards)
+  const create = (name: string) =>
+    `kubectl create deployment ${name} --image=nginx:1.27; kubectl expose deployment ${name} --port=80`
+  await run(`sleep 8; ${create("web")}; ${create("web-green")}`, 30)
+  await look({ hiddenNames: ["default/web"] })
+  const own = diagram.graph?.objects.filter(({ name }) => name.startsWith("web")) ?? []
+  expect(own.map(({ kind, selector = "" }) => `${kind} ${selector}`.trim()).toSorted()).toEqual([
+    "Deployment app=web-green",
+    "Pod",
+    "ReplicaSet app=web-green",
+    "Service",
+  ])
+  expect(new Set(own.map(({ workload }) => workload))).toEqual(new Set(["deployments/default/web-green"]))
+})
+
+test.each([
+  ["another digest", "shop:1.0", "bbbb", { say: "tagMoved" }],
+  ["the same digest", "shop:1.0", "aaaa", undefined],
+  ["another tag", "shop:2.0", "bbbb", undefined],
+])("a Pod's note when the registry has %s", (_, name, digest, detail) => {
+  const pod = { facts: { images: "shop:1.0", digests: "aaaa" } } as GraphObject
+  expect(withMovedTags([pod], [{ name, digest }])[0]?.detail).toEqual(detail)
+})
