@@ -61,7 +61,7 @@ test("pointing at a Service fades other wires, and hidden namespaces can be show
   await expect(pod).toHaveAccessibleName("Pod web-5d7f8c9b4f-x2k4q in default: Running 1/1. On node-1.")
 
   await page.getByTestId("card-services/default/web").hover()
-  await expect(page.locator('[data-from="services/default/shop"]').first()).toHaveAttribute("opacity", "0.2")
+  await expect(page.locator('[data-from="services/default/shop"]').first()).toHaveAttribute("opacity", "0.55")
   const proxy = page.getByTestId("card-pods/kube-system/kube-proxy-a2x9d")
   await expect(proxy).toBeHidden()
 

@@ -385,6 +385,7 @@ export const views = {
   },
   loss: {
     refused: "refused",
+    noPod: "refused: no ready Pod",
     silence: "no answer",
     error: "error",
     unresolved: "DNS lookup failed",
@@ -415,6 +416,8 @@ export const views = {
   load: {
     percent: "{{percent}}%",
     ofRequest: "of request",
+    ofCore: "of one core",
+    unrequested: "CPU usage is {{percent}}% of one core",
     target: "target {{target}}% of request",
     measured: "{{resource}} usage is {{percent}}% of the request",
     unmeasured: "{{resource}} usage has not been measured yet",

@@ -281,6 +281,8 @@ export interface Load {
   readonly percent: number | undefined
   /** The percentage that an autoscaler aims at. */
   readonly target: number | undefined
+  /** Set if nothing is requested. The percentage is then of one core. */
+  readonly isOfCore?: true
 }
 
 /** A Pod's recent connections to a Service, or straight to a Pod of another workload. */

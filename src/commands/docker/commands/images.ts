@@ -1,4 +1,5 @@
 // The commands that list, name and remove the laptop's images.
+import { formatTime, type Instant } from "../../../core/base/instant.ts"
 import { minutes } from "../../../core/base/time.ts"
 import { print } from "../../../machine/command-kit/effects.ts"
 import { isRunning } from "../../../machine/containers/daemon/records.ts"
@@ -150,6 +151,7 @@ const history: Command = {
     const row = (createdBy: string, createdAt: number, bytes: number, Comment: string) => ({
       ID: "<missing>",
       CreatedSince: `${humanAge(clock.now - createdAt)} ago`,
+      CreatedAt: formatTime(createdAt as Instant),
       CreatedBy: ellipsis(createdBy.replaceAll(/\s/g, " "), flags.bool("no-trunc") ? Infinity : 45),
       Size: humanSize(bytes),
       Comment,

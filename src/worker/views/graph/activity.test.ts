@@ -77,3 +77,9 @@ test("all Pods of a workload get a gauge if one is busy, or if an autoscaler mea
   expect(loadsAt(0.18, "other")).toEqual(["180 of undefined", "undefined of undefined"])
   expect(loadsAt(0.01, "web")).toEqual(["10 of 50", "undefined of 50"])
 })
+
+test("a busy Pod without a request is measured against one core", () => {
+  const objects = [{ ...pod("a"), requested: undefined }]
+  const loadAt = (cores: number) => withPodLoads({ objects, edges: [] }, new Map([["a", cores]]))[0]?.load
+  expect([loadAt(0.2), loadAt(0.97)]).toEqual([undefined, { resource: "cpu", percent: 97, isOfCore: true }])
+})

@@ -1,4 +1,4 @@
-import type { GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
+import type { GraphObject, Load, ObjectGraph } from "../../protocol/diagram.ts"
 
 /** Without an autoscaler, a lower load is not worth a gauge. */
 const busyPercent = 80
@@ -10,7 +10,7 @@ export function withPodLoads(
 ): readonly GraphObject[] {
   const percentOf = ({ key, requested }: GraphObject): number | undefined => {
     const used = coresUsed.get(key)
-    return used === undefined || !requested?.cpu ? undefined : Math.round((100 * used) / requested.cpu)
+    return used === undefined ? undefined : Math.round((100 * used) / (requested?.cpu || 1))
   }
   const targets = new Map<string, number | undefined>()
   for (const object of objects) if ((percentOf(object) ?? 0) >= busyPercent) targets.set(object.workload, undefined)
@@ -18,9 +18,11 @@ export function withPodLoads(
     const load = type === "scales" ? objects.find(({ key }) => key === from)?.load : undefined
     if (load?.resource === "cpu") targets.set(to, load.target)
   }
-  return objects.map((object) =>
-    object.requested?.cpu && object.pod?.node && targets.has(object.workload)
-      ? { ...object, load: { resource: "cpu", percent: percentOf(object), target: targets.get(object.workload) } }
-      : object,
-  )
+  return objects.map((object) => {
+    if (!object.pod?.node || !targets.has(object.workload)) return object
+    const load: Load = { resource: "cpu", percent: percentOf(object), target: targets.get(object.workload) }
+    if (object.requested?.cpu) return { ...object, load }
+    // An autoscaler cannot measure a Pod that requests nothing.
+    return load.target === undefined ? { ...object, load: { ...load, isOfCore: true } } : object
+  })
 }

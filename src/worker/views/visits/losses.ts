@@ -77,6 +77,10 @@ export class RecentLosses {
       const span = hasRecovered ? spans.ifRecovered : loss.source === "browser" ? spans.ofBrowser : spans.usual
       if (now - at > span * Math.max(1, speed / 8)) this.#entries.delete(key)
     }
-    return [...this.#entries.values()].map(({ loss }) => loss)
+    const losses = [...this.#entries.values()].map(({ loss }) => loss)
+    // Between Pods, an error that only passes on a failed call is marked where that call failed.
+    const passesOn = ({ source, stops, failure }: Loss): boolean =>
+      failure === "error" && source.startsWith("pods/") && losses.some((each) => each.source === stops.at(-1))
+    return losses.filter((loss) => !passesOn(loss))
   }
 }

@@ -59,7 +59,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       data-to={to}
       data-state={state}
       data-purpose={purpose}
-      opacity={data.isFaded ? 0.2 : 1}
+      opacity={data.isFaded ? 0.55 : 1}
       pointerEvents="none"
     >
       {isTunnel && <path d={pathOf(data.wire)} fill="none" stroke={colour} strokeOpacity="0.25" strokeWidth="16" />}

@@ -16,6 +16,8 @@ export const channelId = "channel"
 export const floorId = "floor"
 
 const laneGap = 6
+/** From a Pod to a wire that descends between two columns. */
+const innerLaneGap = 3
 /** Between a wire and a card that it passes. */
 const detourGap = 12
 /** The wires of more Services than this cannot be followed by eye. */
@@ -25,16 +27,19 @@ const bottomOf = (rect: Rect): Point => ({ x: centre(rect).x, y: rect.y + rect.h
 
 export const isPod = (id: string): boolean => id.startsWith("pods/")
 
-/** Cards with the same several targets share a junction, which stands for the hidden Service. */
-function withJunctions(sheet: Sheet, links: readonly FlowLink[]): readonly FlowLink[] {
+/**
+ * Cards with the same several targets share a junction, which stands for the hidden Service. The wires of `stranded`
+ * sources end at one, because their Service has no Pod to send to.
+ */
+function withJunctions(sheet: Sheet, links: readonly FlowLink[], stranded: readonly string[]): readonly FlowLink[] {
   const channel = sheet.rects.get(channelId)
   const isAbove = ({ from, to }: FlowLink): boolean =>
     channel !== undefined && isPod(to) && !from.startsWith("services/") && !from.startsWith("tunnel:")
-  const targets = groupBy(links.filter(isAbove), ({ from }) => from)
-  const alike = groupBy([...targets], ([, own]) => own.map(({ to }) => to).join(" "))
+  const targets = [...groupBy(links.filter(isAbove), ({ from }) => from), ...stranded.map((id) => [id, []] as const)]
+  const alike = groupBy(targets, ([, own]) => own.map(({ to }) => to).join(" "))
   const joined = [...alike.values()].flatMap((members): readonly FlowLink[] => {
     const [first, own] = members[0] ?? ["", []]
-    if (members.length < 2 || !channel) return members.flatMap(([, each]) => each)
+    if ((members.length < 2 && own.length > 0) || !channel) return members.flatMap(([, each]) => each)
     const id = `junction:${first}`
     const place = { x: centre(sheet.rects.get(first) ?? channel).x, y: channel.y + channel.height * 0.45, width: 1 }
     sheet.place({ id, frame: "none", rows: [], isOverlay: true }, { ...place, height: 1 })
@@ -50,10 +55,13 @@ export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
   const { rects } = sheet
   const boxes = new Map(sheet.boxes.map((box) => [box.id, box]))
   // A Pod that has no node, or has it in the control plane's row, is out of the requests' way.
-  const links = withJunctions(
-    sheet,
-    drawnLinks(flow.links, (id) => boxes.has(id)).filter(({ to }) => boxes.get(to)?.parent !== groupId("tray")),
+  const drawn = drawnLinks(flow.links, (id) => boxes.has(id)).filter(
+    ({ to }) => boxes.get(to)?.parent !== groupId("tray"),
   )
+  const stranded = facts.visits.sources
+    .filter(({ id, way }) => boxes.has(id) && facts.appearances.get(way.at(-1)?.[0] ?? "")?.object.role === "service")
+    .flatMap(({ id }) => (drawn.some(({ from }) => from === id) ? [] : id))
+  const links = withJunctions(sheet, drawn, stranded)
   const isTagged = sheet.shows("services") && hasTags(facts) && flow.hasServiceRow
   const visited = new Set(links.filter(({ from, to }) => isPod(to) && flow.reached.has(from)).map(({ from }) => from))
   const keepsWires = (from: string): boolean =>
@@ -93,7 +101,7 @@ export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
 /** The corners that lead past a row which the wire skips. Behind a card of that row, it would seem to go through it. */
 function detour({ boxes, pane }: Sheet, start: Point, end: Point): readonly Point[] {
   const skipped = boxes
-    .filter(({ subject, lines, rect }) => subject === undefined && lines.length > 0 && rect.y > start.y)
+    .filter(({ parent, isOverlay, lines, rect }) => !parent && !isOverlay && lines.length > 0 && rect.y > start.y)
     .map(({ rect }) => rect)
     .filter(({ y, height }) => y + height < end.y)
   const touches = (left: number, right: number): boolean =>
@@ -120,14 +128,17 @@ function descentTo(sheet: Sheet, pod: Box, top: number, lane: number, shift: num
   const fannedOut = channel && top <= channel.y + channel.height ? channel.y + channel.height : podArea.y - 6
   const y = Math.max(top, Math.min(fannedOut, rect.y - arrowLength))
   const x = centre(rect).x + shift
-  const above = { x: x - 1, y, width: 2, height: rect.y - y }
-  const isClear = !sheet.boxes.some((box) => box.subject === undefined && !box.isOverlay && overlaps(box.rect, above))
-  if (isClear)
+  const isClearAt = (middle: number): boolean => {
+    const above = { x: middle - 1, y, width: 2, height: rect.y - y }
+    return !sheet.boxes.some((box) => box.subject === undefined && !box.isOverlay && overlaps(box.rect, above))
+  }
+  if (isClearAt(x))
     return [
       { x, y },
       { x, y: rect.y },
     ]
-  const laneX = podArea.x - arrowLength - laneGap * lane
+  const isInnerGapClear = rect.x > podArea.x + 1 && isClearAt(rect.x - innerLaneGap)
+  const laneX = isInnerGapClear ? rect.x - innerLaneGap : podArea.x - arrowLength - laneGap * lane
   return [{ x: laneX, y }, ...fromLane(rect, laneX, podArea.x)]
 }
 

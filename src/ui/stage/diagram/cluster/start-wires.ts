@@ -19,7 +19,9 @@ function routeOf({ rects, boxes }: Sheet, from: Rect, pod: Box): readonly Point[
   const start = { x: centre(from).x, y: from.y }
   const neighbours = boxes.filter((box) => isPod(box.id) && box.parent === parent).map((box) => box.rect)
   const floor = rects.get(floorId)?.y ?? Infinity
-  const y = Math.min(from.y, floor < from.y ? floor : Math.max(...neighbours.map(bottomOf)) + arrowLength)
+  const lowest = Math.max(...neighbours.map(bottomOf)) + arrowLength
+  // A Pod without a node waits below the floor.
+  const y = Math.min(from.y, floor < from.y && floor > rect.y ? floor : lowest)
   const right = rect.x + rect.width
   const isCovered = neighbours.some((each) => each.y > rect.y && each.x < right && rect.x < each.x + each.width)
   if (!isCovered) return [start, { x: right + offsets.inside, y }, { x: right + offsets.inside, y: bottomOf(rect) }]

@@ -45,3 +45,11 @@ test("a hidden Service is bridged only to the Pods that it sends to", () => {
   expect(drawnLinks(links, (id) => id !== service)).toEqual([{ from: "users", to: pod, state: "active" }])
   expect(drawnLinks(links, () => true)).toEqual(links)
 })
+
+test("a request that a hidden Service refuses ends at the junction that stands for it", () => {
+  const scene = {
+    rects: new Map([...rects].filter(([id]) => id !== service)),
+    wires: [wire("users", "junction:users", [150, 20], [150, 60])],
+  }
+  expect(courseOf(scene, { source: "users", stops: [service] }, false)?.points.at(-1)).toEqual({ x: 150, y: 60 })
+})

@@ -32,6 +32,9 @@ function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire
   return ways.get(to)
 }
 
+const trunkOf = ({ wires }: Scene, from: string): Wire | undefined =>
+  wires.find((wire) => wire.from === from && wire.to.startsWith("junction:"))
+
 /** Where no wire leads, as to a Pod that its Service has just dropped. */
 function direct(from: Rect, to: Rect, isFrame: boolean): readonly Point[] {
   const isBelow = to.y >= from.y + from.height
@@ -62,14 +65,18 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
     const wires = wiresBetween(scene, from, to)
     if (wires) return wires.map((wire) => ({ from: wire.from, points: pointsAlong(wire) }))
     // The shared part of the way ends at the junction, if there is one.
-    const trunk = scene.wires.find((wire) => wire.from === from && wire.to.startsWith("junction:"))
+    const trunk = trunkOf(scene, from)
     const rest = direct(rects.get(trunk?.to ?? from) ?? start, rects.get(to) ?? start, !to.includes("/"))
     return [...(trunk ? [{ from, points: pointsAlong(trunk) }] : []), { from: trunk?.to ?? from, points: rest }]
   })
   const end = drawn.at(-1) ?? source
   const isCall = source.includes("/")
   if (stops.length > 0 && legs.length === 0 && isCall) return undefined
-  if (end !== last && (!isServed || legs.length === 0)) {
+  const stopsShort = end !== last && (!isServed || legs.length === 0)
+  // A junction stands for the hidden Service.
+  const trunk = stops.length > 0 && trunkOf(scene, end)
+  if (stopsShort && trunk) legs.push({ from: end, points: pointsAlong(trunk) })
+  else if (stopsShort) {
     const card = rects.get(end) ?? start
     // Beside the card's wires, so that the end is not taken for one of the Pods that they lead to.
     const hasWires = stops.length > 0 && scene.wires.some(({ from }) => from === end)

@@ -21,6 +21,8 @@ const labelHeight = 16
 const nameLengthMax = 30
 /** Nearer marks count as one. */
 const distanceMin = 24
+/** Nearer marks share their words. */
+const labelDistanceMin = 120
 
 /** The first place beside a cross that covers nothing. */
 function labelPlace({ x, y }: Point, words: string, taken: readonly Rect[], viewWidth: number): Rect | undefined {
@@ -29,6 +31,13 @@ function labelPlace({ x, y }: Point, words: string, taken: readonly Rect[], view
     .flatMap((down) => [x + radius + 2, x - radius - 2 - width].map((left) => ({ x: left, y: y + down })))
     .map((place) => ({ ...place, width, height: labelHeight }))
     .find((rect) => rect.x >= 0 && rect.x + width <= viewWidth && !taken.some((each) => overlaps(each, rect)))
+}
+
+function wordsOf(t: Text, { name, failure, stops }: Loss, { end }: Course): string {
+  if (name) return t("views>loss>named", { name: name.slice(0, nameLengthMax) })
+  // A Service that is drawn says this on its card.
+  const isHiddenService = stops.at(-1)?.startsWith("services/") && stops.at(-1) !== end
+  return t(failure === "refused" && isHiddenService ? "views>loss>noPod" : `views>loss>${failure}`)
 }
 
 function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly LossMark[] {
@@ -41,9 +50,14 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     // The cross stands in front of the card, and not on its text.
     const point = loss.stops.length === 0 ? tip : tip.y > before.y ? { ...tip, y: tip.y - 4 } : { ...tip, x: tip.x - 3 }
     if (marks.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < distanceMin)) continue
-    const { name, failure } = loss
-    const words = name ? t("views>loss>named", { name: name.slice(0, nameLengthMax) }) : t(`views>loss>${failure}`)
-    const isRepeated = marks.filter((mark) => mark.words === words && mark.label).length > 1
+    const words = wordsOf(t, loss, course)
+    const alike = marks.filter((mark) => mark.words === words && mark.label)
+    // All Pods of a workload fail to resolve the same name. One cross says so, where its words have room.
+    const twin = loss.name ? marks.find((mark) => mark.words === words) : undefined
+    if (twin?.label) continue
+    if (twin) marks.splice(marks.indexOf(twin), 1)
+    const isRepeated =
+      alike.length > 1 || alike.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < labelDistanceMin)
     const label = isRepeated ? undefined : labelPlace(point, words, taken, layout.width)
     if (label) taken.push(label)
     marks.push({ ...course, ...point, words, label })

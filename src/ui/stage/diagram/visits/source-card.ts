@@ -40,6 +40,8 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
   const widthMax = Math.min(width, Math.max(widthMin, width / sources.filter(isCounted).length - density.gap))
   // Groups of users are there to be compared, so their counts are large, and on a line of their own.
   const isScore = hasGroups && sheet.isSubject("users") && density.level < level.dense
+  // To stay side by side on a phone, groups give up their common name and their rate, and stack their counts.
+  const isStacked = hasGroups && width / sources.filter(isCounted).length < widthMin
   const countSize = isScore ? scoreSize : size
   const cardOf = (source: Source): Card => {
     const { id, type, target, rate, lost, hasFailedLookups } = source
@@ -60,6 +62,8 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
       }),
     )
     const fitsOneLine = !isScore && rowWidth([...title, ...counts]) + 2 * (density.padX + 4) <= widthMax
+    const stacked = [row(phrase(icon(icons[type], 16), text(target, "name", size))), ...counts.map((each) => [each])]
+    const lines = isStacked && type === "users" ? stacked : fitsOneLine ? [[...title, ...counts]] : [title, counts]
     return {
       id,
       frame: "pill",
@@ -72,10 +76,7 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
         t(`views>source>state>${lost}`),
         hasFailedLookups && t("traffic>kind>dns"),
       ),
-      rows: [
-        ...(fitsOneLine ? [[...title, ...counts]] : [title, counts]),
-        row(type === "users" && machine && machineFault(sheet, machine)),
-      ],
+      rows: [...lines, row(type === "users" && machine && machineFault(sheet, machine))],
     }
   }
   const isAskedFor = isNamed(named, "users") || (sources.length === 0 && sheet.isSubject("users"))

@@ -12,9 +12,12 @@ export const deployment: GraphKind<Served<IDeployment>> = {
   role: "workload",
   describe(object, index) {
     const { spec, status } = object
-    const isRolling = index.ownedBy(object).some((each) => revisionOf(each, index)?.stage === "old")
+    const hasOldPods = index.ownedBy(object).some((each) => revisionOf(each, index)?.stage === "old")
     const about = { updated: status?.updatedReplicas ?? 0, desired: spec?.replicas ?? 0 }
     const pods = status?.replicas ?? 0
+    // The old Pods that remain are terminating, which never ends on a node that is off.
+    const isComplete = [pods, about.updated, status?.availableReplicas].every((count) => count === about.desired)
+    const isRolling = hasOldPods && !isComplete
     const gradual: Fact =
       pods > about.desired ? { say: "surging", about: { ...about, pods } } : { say: "rollingUpdate", about }
     const recreates = spec?.strategy?.type === "Recreate"

@@ -19,9 +19,10 @@ function loadOf({ spec, status }: Served<IHorizontalPodAutoscaler>): Load | unde
 }
 
 /** Why it has not chosen the number of replicas that the load asks for. */
-function restraintOf({ status }: Served<IHorizontalPodAutoscaler>): Fact | undefined {
+function restraintOf({ spec, status }: Served<IHorizontalPodAutoscaler>): Fact | undefined {
   const reasons = (status?.conditions ?? []).flatMap((each) => (each.status === "True" ? each.reason : []))
-  if (reasons.includes("ScaleDownStabilized")) return { say: "holdsScaleDown" }
+  const canShrink = (status?.desiredReplicas ?? 0) > (spec?.minReplicas ?? 1)
+  if (canShrink && reasons.includes("ScaleDownStabilized")) return { say: "holdsScaleDown" }
   return reasons.includes("TooManyReplicas") ? { say: "atMaximum" } : undefined
 }
 

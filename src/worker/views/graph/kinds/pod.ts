@@ -36,12 +36,21 @@ export const pod: GraphKind<Pod> = {
       pod: { node, ip, restarts, standIn },
       requested: requestedBy(object),
       facts: factsOf(object),
-      references: [...podDependencies(object), accountOf(object)]
+      references: [...podDependencies(object), ...pullSecretsOf(object), accountOf(object)]
         .filter((dependency) => !dependency.optional || index.all.has(dependency.key))
         .map((dependency) => ({ key: dependency.key, type: "uses" })),
     }
   },
 }
+
+/** Optional, because the kubelet tries a pull without them. */
+const pullSecretsOf = ({ metadata, spec }: Pod): readonly Dependency[] =>
+  (spec.imagePullSecrets ?? []).map(({ name = "" }) => ({
+    key: `secrets/${metadata.namespace}/${name}`,
+    kind: "Secret",
+    name,
+    optional: true,
+  }))
 
 /** Optional, because a running Pod outlives its ServiceAccount. */
 function accountOf({ metadata, spec: { serviceAccountName: name = "" } }: Pod): Dependency {
