@@ -51,8 +51,12 @@ export const marks = {
     name: "Memory in use",
     amount: "{{used}}Mi",
     share: "{{used}} of {{limit}}Mi",
-    spoken: "It uses {{used}} of at most {{limit}} MiB of memory",
-    unlimited: "It uses {{used}} MiB of memory, and has no limit",
+    of: "Memory of {{container}}",
+    spoken: {
+      limited: "It uses {{used}} of at most {{limit}} MiB of memory",
+      ofContainer: "Its container {{container}} uses {{used}} of at most {{limit}} MiB of memory",
+      unlimited: "It uses {{used}} MiB of memory",
+    },
   },
   heartbeat: { none: "No heartbeat for", count: "{{seconds}} of {{grace}} s", spoken: "Its heartbeats are late" },
   rejection: {

@@ -221,6 +221,7 @@ export const views = {
     keys_one: "{{count}} key",
     keys_other: "{{count}} keys",
     noOpenPort: "Counts as ready, but has no open port",
+    loopbackOnly: "Listens only on localhost:{{port}}",
     tagMoved: "The registry's image differs",
     scales: "{{min}} to {{max}} replicas",
     holdsScaleDown: "Waits before it scales down",
@@ -385,7 +386,7 @@ export const views = {
   },
   loss: {
     refused: "refused",
-    noPod: "refused: no ready Pod",
+    noEndpoint: "refused: no Pod to send to",
     silence: "no answer",
     error: "error",
     unresolved: "DNS lookup failed",

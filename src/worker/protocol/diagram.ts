@@ -147,6 +147,7 @@ type FactName =
   | "readinessFailing"
   | "keys"
   | "noOpenPort"
+  | "loopbackOnly"
   | "tagMoved"
   | "holdsScaleDown"
   | "atMaximum"
@@ -323,6 +324,8 @@ export interface GraphEdge {
 /** An image that a machine holds: in a node's cache, in Docker's store, or pushed to the registry. */
 export interface HeldImage {
   readonly name: string
+  /** With its registry and path. */
+  readonly fullName: string
   /** Its first digits. */
   readonly digest: string
 }

@@ -68,10 +68,12 @@ export interface MemoryUse {
   readonly used: number
   /** The amount at which the kernel kills a container. */
   readonly limit: number | undefined
+  /** Set if it is about one of several containers. */
+  readonly container?: string
 }
 
 export interface PodMarks {
-  /** Its containers' total, or else that of the container that is nearest to its limit. */
+  /** That of the container that is nearest to its limit. If one has no limit, it is the total of all. */
   readonly memory?: MemoryUse
   readonly progress?: PodProgress
   readonly probes?: readonly ProbeMark[]

@@ -75,8 +75,11 @@ export interface Itinerary {
 }
 
 export interface Loss extends Itinerary {
-  /** "error" is an HTTP error, and "silence" a timeout. "failed" stands for a cause that the run hides. */
-  readonly failure: "refused" | "silence" | "error" | "unresolved" | "failed"
+  /**
+   * "error" is an HTTP error, and "silence" a timeout. "noEndpoint" is a refusal by a Service's rules. "failed" stands
+   * for a cause that the run hides.
+   */
+  readonly failure: "refused" | "noEndpoint" | "silence" | "error" | "unresolved" | "failed"
   /** The name that a Pod could not resolve. */
   readonly name?: string
 }

@@ -35,7 +35,7 @@ export function viewImages(kernel: Kernel): Readonly<Record<string, readonly Hel
       host.spec.name,
       imagesOn(host)
         .filter(([name]) => !systemImage.test(name))
-        .map(([name, digest]) => ({ name: shortImage(name), digest: shortDigest(digest) })),
+        .map(([name, digest]) => ({ name: shortImage(name), fullName: name, digest: shortDigest(digest) })),
     ]),
   )
 }

@@ -33,8 +33,8 @@ export function Stage({ task }: { readonly task: LectureTask }): ReactNode {
   const isLecture = task.type === "lecture"
   useLayoutEffect(() => {
     const area = root.current?.parentElement
-    area?.setAttribute("data-hosts", isLecture ? "lecture" : "export")
-    return () => area?.removeAttribute("data-hosts")
+    area?.setAttribute("data-stage-type", isLecture ? "lecture" : "export")
+    return () => area?.removeAttribute("data-stage-type")
   }, [isLecture])
   useLayoutEffect(() => watchZoom(root.current?.parentElement), [])
   useEffect(() => run(task), [task])

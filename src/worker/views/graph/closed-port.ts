@@ -8,8 +8,8 @@ import { podKey, type ObjectIndex } from "./object-index.ts"
 
 type Pod = Parameters<typeof targetPortOn>[0]
 
-/** Says on an endpoint that it counts as ready, as it does without a readiness probe, and yet has opened no port. */
-export function withIdleEndpoints(
+/** Says on an endpoint that it counts as ready, as it does without a readiness probe, and yet accepts no connection. */
+export function withPortlessEndpoints(
   { objects, edges }: Pick<ObjectGraph, "objects" | "edges">,
   index: ObjectIndex,
   runtime: RuntimeFacts,
@@ -20,8 +20,9 @@ export function withIdleEndpoints(
   return objects.map((object) => {
     if (!endpoints.has(object.key) || object.look !== "ready" || !hasRoomForNote(object)) return object
     const pod = index.all.get(object.key) as Pod
-    const isIdle = ["TCP", "UDP"].every((protocol) => runtime.listeningPorts(pod, protocol)?.length === 0)
-    return isIdle ? { ...object, detail: { say: "noOpenPort" } } : object
+    if (["TCP", "UDP"].some((protocol) => runtime.listeningPorts(pod, protocol)?.length !== 0)) return object
+    const [port] = runtime.loopbackPorts(pod)
+    return { ...object, detail: port === undefined ? { say: "noOpenPort" } : { say: "loopbackOnly", about: { port } } }
   })
 }
 

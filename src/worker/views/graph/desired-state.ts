@@ -37,10 +37,17 @@ export const hasRoomForNote = ({ detail }: GraphObject): boolean =>
   detail === undefined || (typeof detail === "object" && detail.say === "noOwner")
 
 /** Says on a Pod that the registry now has another image under the tag that it runs. */
-export const withMovedTags = (objects: readonly GraphObject[], pushed: readonly HeldImage[]): readonly GraphObject[] =>
+export const withMovedTags = (
+  objects: readonly GraphObject[],
+  { all }: Pick<ObjectIndex, "all">,
+  pushed: readonly HeldImage[],
+): readonly GraphObject[] =>
   objects.map((object) => {
-    const { images, digests } = object.facts ?? {}
-    const hasMoved = digests && pushed.some(({ name, digest }) => name === images && digest !== digests)
+    const running = object.facts?.digests
+    if (!running || pushed.length === 0) return object
+    const [container, ...others] = (all.get(object.key) as Pod).spec.containers
+    const tagged = pushed.find(({ fullName }) => fullName === container?.image)
+    const hasMoved = others.length === 0 && tagged !== undefined && tagged.digest !== running
     return hasMoved && hasRoomForNote(object) ? { ...object, detail: { say: "tagMoved" } } : object
   })
 

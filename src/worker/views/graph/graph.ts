@@ -11,7 +11,7 @@ import { graphKindOf } from "./kinds/index.ts"
 import { hiddenAddonPermissions } from "./kinds/rbac.ts"
 import { ObjectIndex, pluralOf } from "./object-index.ts"
 import type { Degradations } from "../degradations.ts"
-import { withClosedPort, withIdleEndpoints } from "./closed-port.ts"
+import { withClosedPort, withPortlessEndpoints } from "./closed-port.ts"
 import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
 import { withStopReason, type ProbeReader } from "../probes.ts"
 import type { PodActivity } from "../pod-activity.ts"
@@ -112,7 +112,7 @@ export function viewGraph(
   const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
   const explained = withoutCauses
     ? declared.objects
-    : withMovedTags(runtime ? withIdleEndpoints(declared, index, runtime) : declared.objects, pushed)
+    : withMovedTags(runtime ? withPortlessEndpoints(declared, index, runtime) : declared.objects, index, pushed)
   const connected = {
     objects: withoutPods ? declared.objects : withSlots(withBuilds(explained), index, instant),
     edges: edgesByRules(declared, inContact),
@@ -131,7 +131,7 @@ export function viewGraph(
   }
 }
 
-const causalDetails: readonly string[] = ["holdsScaleDown", "atMaximum"]
+const causalDetails: readonly string[] = ["holdsScaleDown", "atMaximum", "recreates", "recreating"]
 
 function withoutCause(object: GraphObject): GraphObject {
   const isCausal = typeof object.detail === "object" && causalDetails.includes(object.detail.say)

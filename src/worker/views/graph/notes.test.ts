@@ -37,10 +37,12 @@ test("a hidden name takes its workload, Pods and Service out of the graph, and l
 })
 
 test.each([
-  ["another digest", "shop:1.0", "bbbb", { say: "tagMoved" }],
-  ["the same digest", "shop:1.0", "aaaa", undefined],
-  ["another tag", "shop:2.0", "bbbb", undefined],
-])("a Pod's note when the registry has %s", (_, name, digest, detail) => {
-  const pod = { facts: { images: "shop:1.0", digests: "aaaa" } } as GraphObject
-  expect(withMovedTags([pod], [{ name, digest }])[0]?.detail).toEqual(detail)
+  ["another digest", "registry.internal/shop:1.0", "bbbb", { say: "tagMoved" }],
+  ["the same digest", "registry.internal/shop:1.0", "aaaa", undefined],
+  ["another tag", "registry.internal/shop:2.0", "bbbb", undefined],
+  ["another repository", "registry.internal/team/shop:1.0", "bbbb", undefined],
+])("a Pod's note when the registry has %s", (_, fullName, digest, detail) => {
+  const pod = { key: "shop", facts: { digests: "aaaa" } } as GraphObject
+  const all = new Map([["shop", { spec: { containers: [{ image: "registry.internal/shop:1.0" }] } } as never]])
+  expect(withMovedTags([pod], { all }, [{ name: "shop:1.0", fullName, digest }])[0]?.detail).toEqual(detail)
 })

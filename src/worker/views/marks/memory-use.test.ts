@@ -8,7 +8,7 @@ const manifest = `{ apiVersion: v1, kind: Pod, metadata: { name: batch }, spec: 
     resources: { limits: { memory: 400Mi } } }] } }`
 
 test("a Pod shows the container that is nearest to its limit, and its node grows with it", async () => {
-  const { run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
+  const { page, run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
   const used = () => [
     object("pods/default/batch")?.memory?.used ?? 0,
     diagram.graph?.nodeMarks?.["node-1"]?.memory?.used ?? 0,
@@ -17,7 +17,15 @@ test("a Pod shows the container that is nearest to its limit, and its node grows
   const before = used()
   await run("true", 10)
   expect(used().map((amount, i) => amount - (before[i] ?? 0))).toEqual([80, 80])
-  expect(object("pods/default/batch")?.memory?.limit).toBe(400)
-  await look({ withoutCauses: true, marks: {} })
+  expect(object("pods/default/batch")?.memory).toMatchObject({ limit: 400, container: "batch" })
+  page.send({ type: "direction", causes: "hidden" })
+  await look()
   expect(object("pods/default/batch")?.memory).toBeUndefined()
+})
+
+test("a Pod shows its total if one of its containers has no limit", async () => {
+  const { run, object } = await openCluster({ nodes: 1 }, cards)
+  await run("sleep 8; kubectl apply -f -", 40, manifest.replace("limits: { memory: 400Mi }", ""))
+  const { used = 0, limit } = object("pods/default/batch")?.memory ?? {}
+  expect([used > 100, limit]).toEqual([true, undefined])
 })

@@ -13,15 +13,17 @@ export function podMemory(pod: Pod, machine: Machine, now: Micros): MemoryUse | 
   if (machine.host.condition === "down") return undefined
   const disk = diskOf(machine.host)
   const running = runtimePodOf(machine, pod).containers.filter(({ state }) => state === "running")
-  const containers = running
-    .flatMap(({ id }) => cgroupOf(disk, id) ?? [])
-    .map((group) => ({ used: memoryOf(group, now), limit: group.settings.memoryLimitBytes }))
-  if (containers.length === 0) return undefined
+  const containers = running.flatMap(({ id, name }) => {
+    const group = cgroupOf(disk, id)
+    return group ? { name, used: memoryOf(group, now), limit: group.settings.memoryLimitBytes ?? Infinity } : []
+  })
+  if (containers.some(({ limit }) => limit === Infinity))
+    return { used: inMebibytes(sumOf(containers, ({ used }) => used)), limit: undefined }
   // A limit applies to one container, so a sum would hide the one that is about to be killed.
-  const shareOf = ({ used, limit = Infinity }: MemoryUse): number => used / limit
-  const [fullest] = containers.toSorted((a, b) => shareOf(b) - shareOf(a))
-  if (fullest?.limit !== undefined) return { used: inMebibytes(fullest.used), limit: inMebibytes(fullest.limit) }
-  return { used: inMebibytes(sumOf(containers, ({ used }) => used)), limit: undefined }
+  const [fullest] = containers.toSorted((a, b) => b.used / b.limit - a.used / a.limit)
+  if (!fullest) return undefined
+  const { name, used, limit } = fullest
+  return { used: inMebibytes(used), limit: inMebibytes(limit), ...(containers.length > 1 && { container: name }) }
 }
 
 export function nodeMemory({ host }: Machine, now: Micros): MemoryUse | undefined {

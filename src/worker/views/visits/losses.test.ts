@@ -15,6 +15,8 @@ function marked(...losses: Loss[]) {
 }
 
 test("a chain of errors is marked where the visitors met it, and where it began", () => {
+  const ofItself: Loss = { ...ofWeb, stops: [web] }
+  expect(marked(ofItself)).toEqual([ofItself])
   expect(marked(ofVisitors, ofWeb)).toEqual([ofVisitors, ofWeb])
   expect(marked(ofVisitors, ofWeb, ofApi)).toEqual([ofVisitors, ofApi])
 })

@@ -17,6 +17,9 @@ function failureOf({ trace }: FollowedRequest): Loss["failure"] {
   return isReported(trace) ? "refused" : "silence"
 }
 
+const isRejected = ({ trace }: FollowedRequest): boolean =>
+  trace?.entries.some((entry) => "kind" in entry && entry.kind === "rejected") ?? false
+
 /** A name that is not written in the Pod may be the value of one of its Secrets. */
 const mayBeSecret = (pod: Pod, name: string): boolean =>
   podDependencies(pod).some(({ kind }) => kind === "Secret") && !JSON.stringify(pod.spec).includes(name)
@@ -30,6 +33,8 @@ export function lossOf(
 ): Loss {
   const failure = failureOf(request)
   if (failure === "unresolved" && !withCauses) return { source, stops, failure: "failed" }
+  if (failure === "refused" && withCauses && stops.at(-1)?.startsWith("services/") && isRejected(request))
+    return { source, stops, failure: "noEndpoint" }
   const { name } = request
   return { source, stops, failure, ...(name && caller && !mayBeSecret(caller, name) && { name }) }
 }
@@ -78,9 +83,11 @@ export class RecentLosses {
       if (now - at > span * Math.max(1, speed / 8)) this.#entries.delete(key)
     }
     const losses = [...this.#entries.values()].map(({ loss }) => loss)
-    // Between Pods, an error that only passes on a failed call is marked where that call failed.
+    // Between Pods, an error that passes on a call which got no answer is marked where that call failed.
     const passesOn = ({ source, stops, failure }: Loss): boolean =>
-      failure === "error" && source.startsWith("pods/") && losses.some((each) => each.source === stops.at(-1))
+      failure === "error" &&
+      source.startsWith("pods/") &&
+      losses.some((each) => each.source === stops.at(-1) && each.failure !== "error")
     return losses.filter((loss) => !passesOn(loss))
   }
 }

@@ -109,7 +109,7 @@ describe("the users' requests", () => {
     cluster.command("kubectl scale deployment web --replicas=0")
     watch(3)
     send("web", 4)
-    expect(watch(2).losses).toEqual([{ source: "users", stops: [service], failure: "refused" }])
+    expect(watch(2).losses).toEqual([{ source: "users", stops: [service], failure: "noEndpoint" }])
   })
 
   test.each(["outcomes", "ways"] as const)("are not followed where a run shows only %s", (shows) => {

@@ -36,7 +36,10 @@ export const directionShape = record({
     described("Objects of hidden namespaces to draw, by the start of their key", list(key, { max: 10 })),
   ),
   exclude: optional(
-    described("Namespaces that are not drawn, or workloads and Services as NAMESPACE/NAME", list(key, { max: 10 })),
+    described(
+      "Namespaces that are not drawn. NAMESPACE/NAME takes the objects of that name, and what they own, out of the Cluster and Application views",
+      list(key, { max: 10 }),
+    ),
   ),
   camera: optional(described("The cards to bring into view", list(key, { max: 10 }))),
   metrics: optional(described("The tab of the Metrics view", oneOf(...metricsTabs))),

@@ -8,13 +8,16 @@ import { textWidth } from "../layout/text-width.ts"
 /** From this share of the limit on, the bar is amber. */
 const scarceShare = 0.9
 
-export const memoryText = (t: Text, memory: MemoryUse | undefined): string =>
-  memory ? t(memory.limit === undefined ? "marks>memory>unlimited" : "marks>memory>spoken", { ...memory }) : ""
+export function memoryText(t: Text, memory: MemoryUse | undefined): string {
+  if (!memory) return ""
+  const form = memory.limit === undefined ? "unlimited" : memory.container === undefined ? "limited" : "ofContainer"
+  return t(`marks>memory>spoken>${form}`, { ...memory })
+}
 
 export function memoryRow({ t, density }: Sheet, memory: MemoryUse | undefined, colour: string | undefined): Row {
   if (!memory) return []
-  const { used, limit } = memory
-  const name = text(t("marks>memory>name"), "muted", density.small)
+  const { used, limit, container } = memory
+  const name = text(container ? t("marks>memory>of", { container }) : t("marks>memory>name"), "muted", density.small)
   if (limit === undefined) return row(phrase(name, text(t("marks>memory>amount", { used }), "label", density.small)))
   const part = { amount: Math.min(used, limit), colour: used >= scarceShare * limit ? "var(--not-ready)" : colour }
   const bar: BarSpan = { type: "bar", parts: [part], scale: limit, hint: memoryText(t, memory) }

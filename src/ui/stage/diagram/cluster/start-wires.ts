@@ -44,8 +44,9 @@ function wiresOf(sheet: Sheet, workload: string, slots: readonly Slot[]): readon
   const sides = new Set(started.map(({ points }) => Math.sign((points[1]?.x ?? 0) - middle)))
   const side = sides.has(1) ? (sides.has(-1) ? 0 : -1) : 1
   const room = from.y - Math.max(...started.map(({ points }) => points[1]?.y ?? 0))
+  const half = textWidth(label, labelSize) / 2
   const labelAt = {
-    x: middle + side * (textWidth(label, labelSize) / 2 + 10),
+    x: Math.max(half, Math.min(sheet.pane.width - half, middle + side * (half + 10))),
     y: from.y - (side === 0 ? room / 2 : 10),
   }
   return started.map(({ box, points }, i) => ({

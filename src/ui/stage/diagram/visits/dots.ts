@@ -114,6 +114,8 @@ export class Dots {
   readonly #layer: HTMLElement
   /** By the ID of the request. */
   readonly #dots = new Map<number, Dot>()
+  /** The waiting requests whose card has gone. Their outcome must not set out as a new request. */
+  readonly #dropped = new Set<number>()
 
   constructor(layer: HTMLElement) {
     this.#layer = layer
@@ -122,6 +124,7 @@ export class Dots {
   /** Starts a request's dot after `delayMillis`, or tells the one that it has of its outcome. */
   show(journey: Journey, layout: Layout, delayMillis: number): void {
     const { id, stops, outcome } = journey
+    if (outcome === "waiting" ? this.#dropped.has(id) : this.#dropped.delete(id)) return
     const known = this.#dots.get(id)
     // A proxy may have tried another backend since.
     const hasMoved = known?.journey.stops.at(-1) !== stops.at(-1) && outcome !== "lost"
@@ -138,10 +141,14 @@ export class Dots {
   }
 
   reroute(layout: Layout): void {
-    for (const dot of this.#dots.values()) dot.reroute(layout)
+    for (const [id, dot] of this.#dots) {
+      dot.reroute(layout)
+      if (!this.#dots.has(id) && dot.journey.outcome === "waiting") this.#dropped.add(id)
+    }
   }
 
   clear(): void {
+    this.#dropped.clear()
     for (const dot of this.#dots.values()) dot.remove()
   }
 }

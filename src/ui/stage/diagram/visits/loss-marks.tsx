@@ -36,12 +36,13 @@ function labelPlace({ x, y }: Point, words: string, taken: readonly Rect[], view
 function wordsOf(t: Text, { name, failure, stops }: Loss, { end }: Course): string {
   if (name) return t("views>loss>named", { name: name.slice(0, nameLengthMax) })
   // A Service that is drawn says this on its card.
-  const isHiddenService = stops.at(-1)?.startsWith("services/") && stops.at(-1) !== end
-  return t(failure === "refused" && isHiddenService ? "views>loss>noPod" : `views>loss>${failure}`)
+  return t(`views>loss>${failure === "noEndpoint" && stops.at(-1) === end ? "refused" : failure}`)
 }
 
 function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly LossMark[] {
   const taken = layout.boxes.filter(({ lines }) => lines.length > 0).map(({ rect }) => rect)
+  const workloadOf = ({ end }: Course): string | undefined =>
+    layout.boxes.find(({ id }) => id === end)?.object?.workload
   const marks: LossMark[] = []
   for (const loss of losses) {
     const course = courseOf(layout, loss, false)
@@ -53,7 +54,9 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     const words = wordsOf(t, loss, course)
     const alike = marks.filter((mark) => mark.words === words && mark.label)
     // All Pods of a workload fail to resolve the same name. One cross says so, where its words have room.
-    const twin = loss.name ? marks.find((mark) => mark.words === words) : undefined
+    const twin = loss.name
+      ? marks.find((mark) => mark.words === words && workloadOf(mark) === workloadOf(course))
+      : undefined
     if (twin?.label) continue
     if (twin) marks.splice(marks.indexOf(twin), 1)
     const isRepeated =
