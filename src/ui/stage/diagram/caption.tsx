@@ -2,7 +2,7 @@ import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { formatLine } from "../../../messages/format.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { timeText } from "../../cluster/engine/time-text.ts"
-import { useCaption } from "./captions.ts"
+import { useCaption, useEarlierAction } from "./captions.ts"
 import { Hint } from "./hint.tsx"
 import { useShowsHint } from "./use-shows-hint.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -10,13 +10,17 @@ import { useText } from "../../widgets/text.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { isGuided } from "../../view-state/panes.ts"
 
-/** The latest notable event, a hint while the cluster is empty, or else how to read the view. A low pane leaves the space to the view. */
+/**
+ * The latest notable event, below the action that preceded it. Otherwise a hint while the cluster is empty, or how to
+ * read the view. A low pane leaves the space to the view.
+ */
 export function Caption() {
   const t = useText()
   const hasPair = useWorld(({ diagram: { history } }) => history?.type === "kept" && history.pair !== undefined)
   const hasLegend = !useSettings(isGuided)
   const view = useDiagramView((state) => state.view)
   const line = useCaption()
+  const action = useEarlierAction()
   const showsHint = useShowsHint()
   return (
     <div
@@ -26,13 +30,20 @@ export function Caption() {
       {showsHint ? (
         <Hint className="" />
       ) : line ? (
-        <p
-          key={line.id}
-          data-testid="caption"
-          className="appear line-clamp-1 text-small in-data-presenting:line-clamp-2 in-data-presenting:text-[15px] in-data-presenting:leading-[18px]"
-        >
-          <CaptionText line={line} />
-        </p>
+        <div data-lines className="min-w-0 text-small leading-[15px]">
+          {action && (
+            <p data-testid="caption-action" className="truncate in-data-presenting:hidden">
+              <CaptionText line={action} />
+            </p>
+          )}
+          <p
+            key={line.id}
+            data-testid="caption"
+            className="appear line-clamp-1 in-data-presenting:line-clamp-2 in-data-presenting:text-[15px] in-data-presenting:leading-[18px]"
+          >
+            <CaptionText line={line} />
+          </p>
+        </div>
       ) : (
         hasLegend && (
           <p className="truncate text-small text-muted">

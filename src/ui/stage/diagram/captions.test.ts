@@ -104,3 +104,11 @@ test.each([
   const { shown } = nextCaptions(noCaptions, [line("event/warning", { subject })], false, 0, display)
   expect(shown !== undefined).toBe(isShown)
 })
+
+test("a change stays in view beside what follows it, and a command that only reads does not replace it", () => {
+  const typed = (command: string) => line("terminal/line", { tone: "learner", about: { line: command } })
+  const lines = [typed("kubectl delete pod web"), typed("kubectl get pods"), line("pod/ready")]
+  const soon = nextCaptions(noCaptions, lines, false, 0)
+  expect([soon.action?.line, soon.shown]).toEqual([lines[0], lines[2]])
+  expect(nextCaptions(soon, lines, false, 30_000).action).toBeUndefined()
+})

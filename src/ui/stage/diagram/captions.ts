@@ -12,6 +12,8 @@ export interface Captions {
   readonly shown: EventLogLine | undefined
   /** When it appeared, in wall-clock milliseconds. */
   readonly since: number
+  /** The latest change by the learner or the scenario. It stays in view for a while, above what has happened since. */
+  readonly action?: { readonly line: EventLogLine; readonly since: number } | undefined
   readonly waiting: readonly EventLogLine[]
   /** The id of the newest line that has been handled. */
   readonly lastId: number
@@ -21,6 +23,7 @@ export const noCaptions: Captions = { shown: undefined, since: 0, waiting: [], l
 
 /** How long a caption stays while others wait: enough for a dozen words. */
 const readMillis = 1_300
+const actionMillis = 20_000
 /** A longer queue would lag too far behind the cluster. */
 const waitingMax = 4
 
@@ -30,6 +33,12 @@ const steps: readonly string[] = ["replicaset/scaled", "pod/deleting", "pod/gone
 /** An image pull counts too, because it takes longest. */
 const isStep = ({ say, about }: EventLogLine): boolean =>
   steps.includes(say) || (say === "event/normal" && about["reason"] === "Pulling")
+
+const readingCommand = /^(kubectl (get|describe|logs|top|explain|rollout (status|history))|docker (ps|logs)|cat|ls)\b/
+
+const isChange = ({ say, tone, about }: EventLogLine): boolean =>
+  (tone === "learner" || (say.startsWith("play/") && say !== "play/said")) &&
+  !readingCommand.test(String(about["line"] ?? ""))
 
 /** The lesson or scenario reports its own goals. */
 const isAboutGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")
@@ -105,8 +114,11 @@ export function nextCaptions(
   }
   const [next, ...rest] = waiting
   if (next && wallMillis - since >= readMillis) [shown, since, waiting] = [next, wallMillis, rest]
-  if (shown === captions.shown && waiting === captions.waiting && lastId === captions.lastId) return captions
-  return { shown, since, waiting, lastId }
+  const change = fresh.findLast(isChange)
+  const isRecent = captions.action !== undefined && wallMillis - captions.action.since < actionMillis
+  const action = change ? { line: change, since: wallMillis } : isRecent ? captions.action : undefined
+  const isSame = shown === captions.shown && waiting === captions.waiting && action === captions.action
+  return isSame && lastId === captions.lastId ? captions : { shown, since, action, waiting, lastId }
 }
 
 const captions = createStore<Captions>()(() => noCaptions)
@@ -117,6 +129,10 @@ export function useCaption(): EventLogLine | undefined {
   const needsSubject = line?.tone === "warning" && partsByPlural.has(line.subject.split("/")[0] ?? "")
   return useWorld(({ resources }) => needsSubject && !resources.has(line.subject)) ? undefined : line
 }
+
+/** The recent action that came before the caption, if any. */
+export const useEarlierAction = (): EventLogLine | undefined =>
+  useStore(captions, ({ shown, action }) => (shown && action && action.line.id < shown.id ? action.line : undefined))
 
 /** Updates the captions with each frame. Returns a function that stops it. */
 export function trackCaptions(): () => void {

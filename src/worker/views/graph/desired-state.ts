@@ -11,6 +11,8 @@ import { shortImage } from "./replicas.ts"
 
 /** How long a Pod counts as new, so that a reader can still see who started it. Its controller's first Pods need less. */
 const newSpans = { first: seconds(12), later: seconds(30) }
+/** A Pod that is this much older than the next one was started for another reason. */
+const batchGap = seconds(6)
 
 /** The tag of the first container's image, unless it says nothing. */
 export function versionOf(spec: Pick<Pod["spec"], "containers"> | undefined): string | undefined {
@@ -66,6 +68,12 @@ const isActive = ({ metadata, status }: Pod): boolean =>
 const createdAt = (index: ObjectIndex, key: string): number =>
   parseInstant(index.all.get(key)?.metadata.creationTimestamp ?? "") ?? 0
 
+/** When the first of the Pods that were created together with the newest one was. */
+function latestBatchFrom(index: ObjectIndex, pods: readonly GraphObject[]): number {
+  const newestFirst = pods.map(({ key }) => createdAt(index, key)).toSorted((a, b) => b - a)
+  return newestFirst.find((time, i) => time - (newestFirst[i + 1] ?? -Infinity) > batchGap) ?? 0
+}
+
 /** Gives each controller a slot for each of its active Pods, oldest first, if all of them have a card. `instant` is the time of day. */
 export function withSlots(
   objects: readonly GraphObject[],
@@ -79,15 +87,16 @@ export function withSlots(
   const undrawn = index.pods.filter((pod) => isActive(pod) && !drawn.has(podKey(pod)))
   const incomplete = new Set(undrawn.flatMap((pod) => index.ancestry(podKey(pod))))
   const podsOf = groupBy(owned, ({ owner }) => owner)
-  const slotOf = (owner: string, { key, look, version, pod }: GraphObject): Slot => {
+  const slotOf = (owner: string, batchFrom: number, { key, look, version, pod }: GraphObject): Slot => {
     const created = createdAt(index, key)
     const isFirst = look === "ready" && created - createdAt(index, owner) < seconds(5)
-    const isNew = instant - created < (isFirst ? newSpans.first : newSpans.later)
+    const isNew = created >= batchFrom && instant - created < (isFirst ? newSpans.first : newSpans.later)
     return { pod: key, look, version, ...(isNew && { isNew }), ...(pod?.node === "" && { isUnscheduled: true }) }
   }
-  return objects.map((object) =>
-    object.wanted === undefined || incomplete.has(object.key)
-      ? object
-      : { ...object, slots: (podsOf.get(object.key) ?? []).map(({ pod }) => slotOf(object.key, pod)) },
-  )
+  return objects.map((object) => {
+    if (object.wanted === undefined || incomplete.has(object.key)) return object
+    const pods = (podsOf.get(object.key) ?? []).map(({ pod }) => pod)
+    const batchFrom = latestBatchFrom(index, pods)
+    return { ...object, slots: pods.map((pod) => slotOf(object.key, batchFrom, pod)) }
+  })
 }

@@ -69,6 +69,9 @@ export const terminatingPhrase = (sheet: Sheet): Phrase => statusOf(sheet, "term
 export const detailRow = ({ density }: Sheet, words: string, tone: "muted" | "label" | "plain" = "muted"): Row =>
   row(phrase(text(words, tone, density.small)))
 
+export const cautionRow = ({ density }: Sheet, words: string): Row =>
+  row(phrase(icon("warning", 12), text(words, "label", density.small)))
+
 /** The reason why something is broken. No level of detail hides it. */
 export const problemRow = ({ density }: Sheet, words: string): Row =>
   words === "" ? [] : row(phrase(icon("warning", 12, "problem"), text(words, "problem", density.small)))

@@ -7,6 +7,7 @@ import { factText, sentences } from "../scene.ts"
 import type { Appearance } from "./appearance.ts"
 import { loadGauge } from "./load-gauge.ts"
 import {
+  cautionRow,
   detailRow,
   factRow,
   factSentences,
@@ -18,6 +19,8 @@ import {
 } from "./object-card.ts"
 import { podMarkRows, podMarkSentences, shortStatus, withPodMarks } from "./pod-marks.ts"
 
+/** The notes that explain why a Pod that looks healthy is not. */
+const cautions: readonly string[] = ["noOpenPort", "loopbackOnly", "tagMoved", "throttled"]
 const iconSizes = [22, 20, 16, 16, 16]
 /** A narrower card leaves out its icon. A fact beside the name needs the room more. */
 const iconWidthsMin = { plain: 200, withFact: 280 }
@@ -110,7 +113,7 @@ export function podCard(sheet: Sheet, appearance: Appearance, width: number, opt
     rows: [
       ...titleRows(sheet, appearance, width - sheet.insetOf(card), showsNode),
       ...podMarkRows(sheet, appearance, width - sheet.insetOf(card)),
-      isDetailSpare ? [] : detailRow(sheet, factText(t, detail)),
+      isDetailSpare ? [] : (cautions.includes(say ?? "") ? cautionRow : detailRow)(sheet, factText(t, detail)),
       density.level < level.packed ? detailRow(sheet, factText(t, object.lastRestart), "plain") : [],
       problemRow(sheet, factText(t, problem)),
     ],

@@ -157,7 +157,7 @@ function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect
   const sections = [
     { card: nodeHeading(sheet, worker, head.width), area: head },
     { card: meterCard(sheet, facts, host.name, style.meters, inner.width), area: inner },
-    { card: nodeFooter(sheet, worker, staleNote(sheet, facts, host.name)), area: inner },
+    { card: nodeFooter(sheet, worker, staleNote(sheet, facts, worker)), area: inner },
   ]
   const bottom = rect.y + rect.height
   let below = padding
@@ -184,14 +184,15 @@ const isUnreachable = ({ problem }: GraphObject): boolean =>
   typeof problem === "object" && (problem.say === "nodeUnreachable" || problem.say === "evictionDue")
 
 /** What an unreachable node means for its Pods, said once for all of them. */
-function staleNote({ t }: Sheet, facts: ClusterFacts, node: string): string {
-  const pods = podsOn(facts, node).filter(({ object }) => isUnreachable(object))
+function staleNote({ t }: Sheet, facts: ClusterFacts, { host, node }: Worker): string {
+  const pods = podsOn(facts, host.name).filter(({ object }) => isUnreachable(object))
   const times = pods.flatMap(
     ({ object: { problem } }) => (typeof problem === "object" && problem.about?.["time"]) || [],
   )
   const [time] = times.map(String).toSorted()
   if (time !== undefined) return t("views>cluster>eviction", { time })
-  return pods.length > 0 ? t("views>cluster>stalePods") : ""
+  if (pods.length > 0) return t("views>cluster>stalePods")
+  return host.condition !== "up" && node?.status === "ready" ? t("views>cluster>unnoticed") : ""
 }
 
 interface PlacedPods {

@@ -33,8 +33,10 @@ function wiresOf(sheet: Sheet, workload: string, slots: readonly Slot[]): readon
   const { t, rects, boxes } = sheet
   const from = rects.get(workload)
   if (!from) return []
-  const started = slots.flatMap(({ pod, isNew, look }) => {
-    const box = isNew && boxes.find(({ id }) => id === pod)
+  const fresh = slots.filter(({ isNew }) => isNew)
+  const starting = fresh.filter(({ look }) => look !== "ready")
+  const started = (starting.length > 0 ? starting : fresh).flatMap(({ pod, look }) => {
+    const box = boxes.find(({ id }) => id === pod)
     return box && bottomOf(box.rect) < from.y ? { box, look, points: routeOf(sheet, from, box) } : []
   })
   const count = started.filter(({ look }) => look !== "ready").length

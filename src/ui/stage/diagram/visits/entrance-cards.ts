@@ -46,7 +46,7 @@ export function cloudBalancerCard(sheet: Sheet, { id, service, address }: Balanc
 export const portCard = ({ t, density }: Sheet, { id, port, node, service }: NodePort, isInUse: boolean): Card => ({
   id,
   frame: "port",
-  marks: isInUse ? ["leader"] : ["dashed"],
+  marks: isInUse ? ["leader"] : [],
   isFlat: true,
   isCentred: true,
   selects: service,

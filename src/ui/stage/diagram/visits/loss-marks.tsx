@@ -44,7 +44,8 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
   const workloadOf = ({ end }: Course): string | undefined =>
     layout.boxes.find(({ id }) => id === end)?.object?.workload
   const marks: LossMark[] = []
-  for (const loss of losses) {
+  // The newest come first, because they have the first claim to room for their words.
+  for (const loss of losses.toReversed()) {
     const course = courseOf(layout, loss, false)
     const [before, tip] = course?.points.slice(-2) ?? []
     if (!course || !before || !tip) continue
@@ -53,15 +54,16 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     if (marks.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < distanceMin)) continue
     const words = wordsOf(t, loss, course)
     const alike = marks.filter((mark) => mark.words === words && mark.label)
-    // All Pods of a workload fail to resolve the same name. One cross says so, where its words have room.
+    // All Pods of a workload fail to resolve the same name. One cross says so.
     const twin = loss.name
       ? marks.find((mark) => mark.words === words && workloadOf(mark) === workloadOf(course))
       : undefined
-    if (twin?.label) continue
-    if (twin) marks.splice(marks.indexOf(twin), 1)
+    if (twin) continue
     const isRepeated =
       alike.length > 1 || alike.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < labelDistanceMin)
     const label = isRepeated ? undefined : labelPlace(point, words, taken, layout.width)
+    // Without its words, a Pod's failed lookup would be taken for a request that the Pod has lost.
+    if (loss.name && !label) continue
     if (label) taken.push(label)
     marks.push({ ...course, ...point, words, label })
   }
