@@ -23,7 +23,7 @@ spec:
     fault: {kind: KernelHang, target: {names: ["{{ victim }}"]}}
   - name: detected
     when: node(victim).ready == 'Unknown'
-    do: {say: "The control plane has stopped waiting for {{ victim }}."}
+    do: {say: "The control plane has marked {{ victim }} as unreachable."}
   - name: kubelet-stops
     when: "since('incident') > duration('1s')"
     do: {run: {node: node-1, line: systemctl stop kubelet}}

@@ -1,7 +1,7 @@
 // What Pods are doing, read from their machines. No API object records it.
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { groupBy } from "../../core/base/group.ts"
-import type { Micros } from "../../core/base/time.ts"
+import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Host } from "../../core/sim/host.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { usedBy } from "../../kubernetes/kubelet/server/summary.ts"
@@ -16,6 +16,9 @@ export interface PodActivity {
   readonly coresUsed: ReadonlyMap<string, number>
   readonly connections: readonly Connection[]
 }
+
+/** Work is counted when it ends, so the sample of a container that has only just started can be far too high. */
+const spanMin = seconds(5)
 
 export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivity {
   const byNode = groupBy(pods, ({ spec }) => spec.nodeName ?? "")
@@ -49,7 +52,7 @@ const networkOf = ({ actors }: Host): HostNetwork | undefined =>
 function coresUsedBy({ metadata }: Pod, host: Host, now: Micros): number | undefined {
   const disk = { read: (key: string) => host.disk.view.get(key) }
   const samples = podIn(disk, metadata.uid ?? "")
-    .containers.filter(({ state }) => state === "running")
+    .containers.filter(({ state, startedAt = now }) => state === "running" && lastSampleAt(now) - startedAt >= spanMin)
     .flatMap((container) => usedBy({ disk, now }, container, lastSampleAt(now)) ?? [])
   return samples.length > 0 ? samples.reduce((sum, { nanos }) => sum + nanos, 0) / 1e9 : undefined
 }

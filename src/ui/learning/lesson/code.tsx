@@ -36,7 +36,8 @@ interface Props {
 }
 
 /** The shell's parser is large, and a step without commands does not need it. */
-const loadTerminal = (): Promise<typeof TypeIn> => import("../../tools/terminal/type-in.ts")
+const loadTerminal = async (): Promise<typeof TypeIn> => (terminal ??= await import("../../tools/terminal/type-in.ts"))
+let terminal: typeof TypeIn | undefined
 
 /** A manifest or named file is edited in place, a command is inserted into the terminal, and other code is copied. */
 export function Code({
@@ -59,7 +60,9 @@ export function Code({
     return <InlineEditor original={file === undefined ? text : `${text}\n`} source={source} file={file} at={at} />
   const insert = (): void => {
     showShellOn(host)
-    void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))
+    // Even a loaded module is imported only later, and a quick Enter would arrive before the text.
+    if (terminal) terminal.typeInTerminal(text, isScript)
+    else void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))
   }
   return (
     <div className="flex flex-wrap items-center justify-end rounded-lg border border-line bg-canvas p-1">

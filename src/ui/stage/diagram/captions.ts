@@ -37,8 +37,7 @@ const isStep = ({ say, about }: EventLogLine): boolean =>
 const readingCommand = /^(kubectl (get|describe|logs|top|explain|rollout (status|history))|docker (ps|logs)|cat|ls)\b/
 
 const isChange = ({ say, tone, about }: EventLogLine): boolean =>
-  (tone === "learner" || (say.startsWith("play/") && say !== "play/said")) &&
-  !readingCommand.test(String(about["line"] ?? ""))
+  tone === "learner" && say !== "play/said" && !readingCommand.test(String(about["line"] ?? ""))
 
 /** The lesson or scenario reports its own goals. */
 const isAboutGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")

@@ -12,7 +12,7 @@ import { shortImage } from "./replicas.ts"
 /** How long a Pod counts as new, so that a reader can still see who started it. Its controller's first Pods need less. */
 const newSpans = { first: seconds(12), later: seconds(30) }
 /** A Pod that is this much older than the next one was started for another reason. */
-const batchGap = seconds(6)
+const batchGap = seconds(10)
 
 /** The tag of the first container's image, unless it says nothing. */
 export function versionOf(spec: Pick<Pod["spec"], "containers"> | undefined): string | undefined {

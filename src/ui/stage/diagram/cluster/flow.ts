@@ -57,7 +57,8 @@ export function flowOf(sheet: Sheet, facts: ClusterFacts, { hasOneRowOfNodes, ha
   }
   return {
     links: links
-      .filter(({ to, state }) => to !== band || state === "active")
+      // A load balancer that nobody uses would seem to lead to the one port below it.
+      .filter(({ from, to }) => to !== band || reached.has(from))
       .map((link) => ({ ...link, from: cardOf(link.from), to: cardOf(link.to) })),
     reached,
     entrances,

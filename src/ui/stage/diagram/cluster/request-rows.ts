@@ -122,8 +122,11 @@ function arrange(
       const below = between.flatMap(({ from, to }) => (from === card.id ? (centres.get(to) ?? []) : []))
       const isLowest = cards === rows.at(-1) && cards.every(({ frame }) => frame !== "pill")
       const evenly = isLowest ? area.x + (area.width * (index + 0.5)) / cards.length : middle
-      // What does not exist yet keeps out of the requests' way.
-      if (card.frame === "tray") return { card, width: Math.min(limit, natural), middle: below[0] ?? area.x }
+      // What does not exist yet, or is not in use, keeps out of the requests' way.
+      const isUnused =
+        card.id.startsWith("balancer:") && below.length === 0 && !between.some(({ to }) => to === card.id)
+      if (card.frame === "tray" || isUnused)
+        return { card, width: Math.min(limit, natural), middle: below[0] ?? area.x }
       const preferred = below.length > 0 ? below.reduce((sum, x) => sum + x, 0) / below.length : evenly
       return { card, width: Math.min(limit, natural), middle: preferred }
     })

@@ -20,13 +20,13 @@ const wire = (from: string, to: string, ...corners: [number, number][]): Wire =>
   points: corners.map(([x, y]) => ({ x, y })),
 })
 const wires = [wire("users", service, [150, 20], [150, 50]), wire(service, pod, [150, 70], [60, 110])]
-const course = (...stops: string[]) => courseOf({ rects, wires }, { source: "users", stops }, false)
+const course = (...stops: string[]) => courseOf({ rects, wires, width: 400 }, { source: "users", stops }, false)
 
 test.each([
   ["its Pod", [service, pod], pod, { x: 60, y: 110 }],
   ["a Pod to which no wire leads any more", [service, other], other, { x: 260, y: 110 }],
   ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 106, y: 100 }],
-  ["a point below the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 184, y: 84 }],
+  ["a point beside the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 214, y: 60 }],
   ["its source, if nothing has the address", [], "users", { x: 150, y: 28 }],
 ])("a request ends at %s", (_, stops, end, point) => {
   expect([course(...stops)?.end, course(...stops)?.points.at(-1)]).toEqual([end, point])
@@ -48,6 +48,7 @@ test("a hidden Service is bridged only to the Pods that it sends to", () => {
 
 test("a request that a hidden Service refuses ends at the junction that stands for it", () => {
   const scene = {
+    width: 400,
     rects: new Map([...rects].filter(([id]) => id !== service)),
     wires: [wire("users", "junction:users", [150, 20], [150, 60])],
   }

@@ -3,7 +3,7 @@ import { groupBy } from "../../../../core/base/group.ts"
 import { nodeOfPort, type Itinerary } from "../../../../worker/protocol/visits.ts"
 import type { Layout } from "../layout/layout.ts"
 import { pointsAlong, type Wire } from "../layout/wire.ts"
-import { centre, nearestPoint, type Point, type Rect } from "../rect.ts"
+import { centre, nearestPoint, overlaps, type Point, type Rect } from "../rect.ts"
 
 export interface Course {
   /** From the source's edge to that of the last stop. */
@@ -14,7 +14,7 @@ export interface Course {
   readonly end: string
 }
 
-type Scene = Pick<Layout, "rects" | "wires">
+type Scene = Pick<Layout, "rects" | "wires" | "width">
 
 /** How far a request goes on after the last drawn stop: if it ends at a hidden one, or nothing has its address. */
 const overshoots = { hidden: 14, unsent: 8 }
@@ -43,6 +43,20 @@ function direct(from: Rect, to: Rect, isFrame: boolean): readonly Point[] {
   // The middle of a node is the top of its first Pod.
   const x = isFrame ? to.x + to.width - 14 : centre(to).x
   return pointsAlong({ isVertical: true, points: [start, { x, y: to.y }] })
+}
+
+const downFrom = ({ y, height }: Rect, x: number, length: number): readonly Point[] => [
+  { x, y: y + height },
+  { x, y: y + height + length },
+]
+
+/** Out of a card's side if there is room, so that the end is not taken for one of the Pods that its wires lead to. */
+function pastWires({ rects, width }: Scene, card: Rect): readonly Point[] {
+  const [right, { y }] = [card.x + card.width, centre(card)]
+  const room = { x: right + 1, y, width: 2 * overshoots.hidden, height: 1 }
+  const isTaken = [...rects.values()].some((rect) => rect.x >= right && overlaps(rect, room))
+  if (isTaken || room.x + room.width > width) return downFrom(card, right - 16, overshoots.hidden)
+  return [right, right + overshoots.hidden].map((x) => ({ x, y }))
 }
 
 /** Inside a wide card, such as a band across the nodes, the dot turns to run along its middle. */
@@ -78,13 +92,9 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
   if (stopsShort && trunk) legs.push({ from: end, points: pointsAlong(trunk) })
   else if (stopsShort) {
     const card = rects.get(end) ?? start
-    // Beside the card's wires, so that the end is not taken for one of the Pods that they lead to.
     const hasWires = stops.length > 0 && scene.wires.some(({ from }) => from === end)
-    const exit = { x: hasWires ? card.x + card.width - 16 : centre(card).x, y: card.y + card.height }
-    legs.push({
-      from: end,
-      points: [exit, { ...exit, y: exit.y + (stops.length === 0 ? overshoots.unsent : overshoots.hidden) }],
-    })
+    const length = stops.length === 0 ? overshoots.unsent : overshoots.hidden
+    legs.push({ from: end, points: hasWires ? pastWires(scene, card) : downFrom(card, centre(card).x, length) })
   }
   const points = legs.flatMap((leg, i) => [
     ...through(rects.get(leg.from), legs[i - 1]?.points.at(-1), leg.points[0]),

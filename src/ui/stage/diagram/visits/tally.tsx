@@ -11,7 +11,12 @@ export function Tally({ span: { source, outcome, width, size } }: { readonly spa
   const t = useText()
   const count = useScene(({ diagram }) => diagram.tallies?.[source]?.[outcome] ?? 0)
   const number = count > exactMax ? `${Math.floor(count / 1_000)}k` : count
-  const tone = count === 0 ? "text-muted" : outcome === "lost" ? "font-semibold text-problem" : "font-medium"
+  // Losses that have ended are not red, or they would be blamed on whatever happens next.
+  const isLosing = useScene(
+    ({ diagram }) => diagram.visits?.sources.find(({ id }) => id === source)?.lost !== "earlier",
+  )
+  const tone =
+    count === 0 ? "text-muted" : outcome === "lost" && isLosing ? "font-semibold text-problem" : "font-medium"
   return (
     <span
       className={`shrink-0 text-center ${tone}`}
