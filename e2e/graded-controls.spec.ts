@@ -86,8 +86,8 @@ async function returnTo(page: Page, branch: number): Promise<void> {
 /** A hint says what it costs, and is recorded. The others open another cluster or page, while the run waits. */
 const notInRun =
   /costs \d+ point|Show hint|^a Orrery|Course|New cluster|Sandbox|scenario builder|Experiment:|^option (Open|Lesson|Practice|Drill|Run scenario)/i
-/** These run a command that the student could type, and that would remove the cause or print it. */
-const commands = /^menuitem (Delete|Force|Drain|Edit$)/
+/** These run or prepare a command that the student could type, and that would remove the cause or print it. */
+const commands = /^menuitem (Delete|Force|Drain|Edit$)|^button Insert in terminal/
 /** These are many and alike, so the long tier presses the tenth that the seed chooses. */
 const alike = /^menuitem .*\.yaml$|^input |^menuitemradio 1\/|^menuitemcheckbox|in the diagram:|^option Turn |Theme/
 /** These slow down all that follows. */
