@@ -49,7 +49,7 @@ async function firstLesson(setup: Setup): Promise<void> {
   await page.goto("./?lesson=start")
   await page.getByRole("button", { name: "Delete Pod" }).first().click()
   await page.getByText("The shop is still up.").first().waitFor()
-  await page.getByText("New Pod", { exact: true }).waitFor()
+  await page.getByText("started this Pod").waitFor()
   await saveAndClose(page, "first-lesson")
 }
 
