@@ -29,7 +29,7 @@ function watchMilestones(button: string): void {
     [...document.querySelectorAll(selector)].some(({ textContent }) => textContent.includes(text))
   const times = Promise.all([
     when(() => shows("[data-lesson]", "Kubernetes")),
-    when(() => shows(".react-flow", "Running")),
+    when(() => shows(".react-flow", "shop-")),
     when(() => shows(`:is(${button}):enabled`, "Delete Pod")).then(() => {
       document.querySelector<HTMLElement>(button)?.click()
       return when(() => ["Terminating", "Pending", "ContainerCreating"].some((status) => shows(".react-flow", status)))
