@@ -270,6 +270,8 @@ export interface Slot extends Pick<GraphObject, "look" | "version"> {
   readonly pod: string
   /** Set if the controller has only just created it. */
   readonly isNew?: true
+  /** Set if it is new, and was created together with the newest one. */
+  readonly isLatest?: true
   readonly isUnscheduled?: true
 }
 

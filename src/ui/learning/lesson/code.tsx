@@ -60,7 +60,7 @@ export function Code({
     return <InlineEditor original={file === undefined ? text : `${text}\n`} source={source} file={file} at={at} />
   const insert = (): void => {
     showShellOn(host)
-    // Even a loaded module is imported only later, and a quick Enter would arrive before the text.
+    // `import()` is asynchronous even for a loaded module, so a quick Enter could arrive before the text.
     if (terminal) terminal.typeInTerminal(text, isScript)
     else void loadTerminal().then(({ typeInTerminal }) => typeInTerminal(text, isScript))
   }

@@ -105,10 +105,15 @@ test.each([
   expect(shown !== undefined).toBe(isShown)
 })
 
-test("a change stays in view beside what follows it, and a command that only reads does not replace it", () => {
+test("a change stays in view above what follows it, and a command that only reads does not replace it", () => {
   const typed = (command: string) => line("terminal/line", { tone: "learner", about: { line: command } })
-  const lines = [typed("kubectl delete pod web"), typed("kubectl get pods"), line("pod/ready")]
+  const lines = [typed("kubectl delete pod web"), typed("curl shop.example"), line("pod/ready")]
   const soon = nextCaptions(noCaptions, lines, false, 0)
   expect([soon.action?.line, soon.shown]).toEqual([lines[0], lines[2]])
   expect(nextCaptions(soon, lines, false, 30_000).action).toBeUndefined()
+})
+
+test("after a rewind, an action of long ago does not stand above the latest event", () => {
+  const lines = [line("host/crash", { tone: "learner" }), line("pod/ready", { at: seconds(900) })]
+  expect(nextCaptions(noCaptions, lines, false, 0).action).toBeUndefined()
 })

@@ -1,5 +1,6 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
+import { seconds } from "../../../core/base/time.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { onFrame } from "../../cluster/engine/connection.ts"
 import { linesUpToNow, useWorld, world } from "../../cluster/engine/world.ts"
@@ -24,6 +25,7 @@ export const noCaptions: Captions = { shown: undefined, since: 0, waiting: [], l
 /** How long a caption stays while others wait: enough for a dozen words. */
 const readMillis = 1_300
 const actionMillis = 20_000
+const actionAgeMax = seconds(60)
 /** A longer queue would lag too far behind the cluster. */
 const waitingMax = 4
 
@@ -34,10 +36,13 @@ const steps: readonly string[] = ["replicaset/scaled", "pod/deleting", "pod/gone
 const isStep = ({ say, about }: EventLogLine): boolean =>
   steps.includes(say) || (say === "event/normal" && about["reason"] === "Pulling")
 
-const readingCommand = /^(kubectl (get|describe|logs|top|explain|rollout (status|history))|docker (ps|logs)|cat|ls)\b/
+const readingCommand =
+  /^(kubectl (-n \S+ )?(get|describe|logs|top|rollout (status|history))|docker (ps|logs)|curl|wget|cat|head|ls)\b/
+
+const onlyReads = (command: string): boolean => readingCommand.test(command) && !/\|\s*kubectl\b/.test(command)
 
 const isChange = ({ say, tone, about }: EventLogLine): boolean =>
-  tone === "learner" && say !== "play/said" && !readingCommand.test(String(about["line"] ?? ""))
+  tone === "learner" && say !== "play/said" && !onlyReads(String(about["line"] ?? ""))
 
 /** The lesson or scenario reports its own goals. */
 const isAboutGoal = ({ say }: EventLogLine): boolean => say.startsWith("play/goal-")
@@ -113,7 +118,9 @@ export function nextCaptions(
   }
   const [next, ...rest] = waiting
   if (next && wallMillis - since >= readMillis) [shown, since, waiting] = [next, wallMillis, rest]
-  const change = fresh.findLast(isChange)
+  // After a rewind, all earlier lines are fresh, however old they are.
+  const latestAt = fresh.at(-1)?.at ?? 0
+  const change = fresh.findLast((line) => isChange(line) && latestAt - line.at < actionAgeMax)
   const isRecent = captions.action !== undefined && wallMillis - captions.action.since < actionMillis
   const action = change ? { line: change, since: wallMillis } : isRecent ? captions.action : undefined
   const isSame = shown === captions.shown && waiting === captions.waiting && action === captions.action
@@ -135,11 +142,13 @@ export const useEarlierAction = (): EventLogLine | undefined =>
 
 /** Updates the captions with each frame. Returns a function that stops it. */
 export function trackCaptions(): () => void {
-  let booted = world.getState().booted
+  let { booted, branch } = world.getState()
   return onFrame(() => {
     const state = world.getState()
-    const before = state.booted === booted ? captions.getState() : noCaptions
+    const kept = state.booted === booted ? captions.getState() : noCaptions
+    const before = state.branch === branch ? kept : { ...kept, action: undefined }
     booted = state.booted
+    branch = state.branch
     const lines = linesUpToNow(state)
     const wentBack = (lines.at(-1)?.id ?? 0) < before.lastId
     // What happened during a fast-forward gets no caption. Nor does what the learner is to diagnose.

@@ -68,10 +68,14 @@ const isActive = ({ metadata, status }: Pod): boolean =>
 const createdAt = (index: ObjectIndex, key: string): number =>
   parseInstant(index.all.get(key)?.metadata.creationTimestamp ?? "") ?? 0
 
-/** When the first of the Pods that were created together with the newest one was. */
-function latestBatchFrom(index: ObjectIndex, pods: readonly GraphObject[]): number {
-  const newestFirst = pods.map(({ key }) => createdAt(index, key)).toSorted((a, b) => b - a)
-  return newestFirst.find((time, i) => time - (newestFirst[i + 1] ?? -Infinity) > batchGap) ?? 0
+/** The newest Pod, and those of its version that were created shortly before it. */
+function latestBatch(index: ObjectIndex, pods: readonly GraphObject[]): ReadonlySet<string> {
+  const newestFirst = pods
+    .map(({ key, version }) => ({ key, version, at: createdAt(index, key) }))
+    .toSorted((a, b) => b.at - a.at)
+  const alike = newestFirst.filter(({ version }) => version === newestFirst[0]?.version)
+  const last = alike.findIndex(({ at }, i) => at - (alike[i + 1]?.at ?? -Infinity) > batchGap)
+  return new Set(alike.slice(0, last + 1).map(({ key }) => key))
 }
 
 /** Gives each controller a slot for each of its active Pods, oldest first, if all of them have a card. `instant` is the time of day. */
@@ -87,16 +91,23 @@ export function withSlots(
   const undrawn = index.pods.filter((pod) => isActive(pod) && !drawn.has(podKey(pod)))
   const incomplete = new Set(undrawn.flatMap((pod) => index.ancestry(podKey(pod))))
   const podsOf = groupBy(owned, ({ owner }) => owner)
-  const slotOf = (owner: string, batchFrom: number, { key, look, version, pod }: GraphObject): Slot => {
+  const slotOf = (owner: string, batch: ReadonlySet<string>, { key, look, version, pod }: GraphObject): Slot => {
     const created = createdAt(index, key)
     const isFirst = look === "ready" && created - createdAt(index, owner) < seconds(5)
-    const isNew = created >= batchFrom && instant - created < (isFirst ? newSpans.first : newSpans.later)
-    return { pod: key, look, version, ...(isNew && { isNew }), ...(pod?.node === "" && { isUnscheduled: true }) }
+    const isNew = instant - created < (isFirst ? newSpans.first : newSpans.later)
+    return {
+      pod: key,
+      look,
+      version,
+      ...(isNew && { isNew }),
+      ...(isNew && batch.has(key) && { isLatest: true }),
+      ...(pod?.node === "" && { isUnscheduled: true }),
+    }
   }
   return objects.map((object) => {
     if (object.wanted === undefined || incomplete.has(object.key)) return object
     const pods = (podsOf.get(object.key) ?? []).map(({ pod }) => pod)
-    const batchFrom = latestBatchFrom(index, pods)
-    return { ...object, slots: pods.map((pod) => slotOf(object.key, batchFrom, pod)) }
+    const batch = latestBatch(index, pods)
+    return { ...object, slots: pods.map((pod) => slotOf(object.key, batch, pod)) }
   })
 }

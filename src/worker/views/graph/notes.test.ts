@@ -46,3 +46,13 @@ test.each([
   const all = new Map([["shop", { spec: { containers: [{ image: "registry.internal/shop:1.0" }] } } as never]])
   expect(withMovedTags([pod], { all }, [{ name: "shop:1.0", fullName, digest }])[0]?.detail).toEqual(detail)
 })
+
+test("only the Pods of the latest change are the latest", async () => {
+  const { run, object } = await openCluster({ nodes: 1 }, cards)
+  await run("sleep 8; kubectl create deployment web --image=nginx:1.27", 20)
+  await run("kubectl scale deployment web --replicas=2", 14)
+  await run("kubectl scale deployment web --replicas=4", 3)
+  const slots = object("deployments/default/web")?.slots ?? []
+  expect(slots.map(({ isNew = false }) => isNew)).toEqual([false, true, true, true])
+  expect(slots.map(({ isLatest = false }) => isLatest)).toEqual([false, false, true, true])
+})

@@ -19,7 +19,7 @@ import {
 } from "./object-card.ts"
 import { podMarkRows, podMarkSentences, shortStatus, withPodMarks } from "./pod-marks.ts"
 
-/** The notes that explain why a Pod that looks healthy is not. */
+/** The notes that get a warning icon, although the Pod's status is normal. */
 const cautions: readonly string[] = ["noOpenPort", "loopbackOnly", "tagMoved", "throttled"]
 const iconSizes = [22, 20, 16, 16, 16]
 /** A narrower card leaves out its icon. A fact beside the name needs the room more. */

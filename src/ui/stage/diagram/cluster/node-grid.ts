@@ -192,7 +192,7 @@ function staleNote({ t }: Sheet, facts: ClusterFacts, { host, node }: Worker): s
   const [time] = times.map(String).toSorted()
   if (time !== undefined) return t("views>cluster>eviction", { time })
   if (pods.length > 0) return t("views>cluster>stalePods")
-  return host.condition !== "up" && node?.status === "ready" ? t("views>cluster>unnoticed") : ""
+  return !isHealthy(host) && node?.status === "ready" ? t("views>cluster>unnoticed") : ""
 }
 
 interface PlacedPods {

@@ -33,14 +33,12 @@ function wiresOf(sheet: Sheet, workload: string, slots: readonly Slot[]): readon
   const { t, rects, boxes } = sheet
   const from = rects.get(workload)
   if (!from) return []
-  const fresh = slots.filter(({ isNew }) => isNew)
-  const starting = fresh.filter(({ look }) => look !== "ready")
-  const started = (starting.length > 0 ? starting : fresh).flatMap(({ pod, look }) => {
-    const box = boxes.find(({ id }) => id === pod)
+  const started = slots.flatMap(({ pod, isLatest, look }) => {
+    const box = isLatest && boxes.find(({ id }) => id === pod)
     return box && bottomOf(box.rect) < from.y ? { box, look, points: routeOf(sheet, from, box) } : []
   })
-  const count = started.filter(({ look }) => look !== "ready").length
-  const label = count > 0 ? t("views>slots>starts", { count }) : t("views>slots>started", { count: started.length })
+  const isStarting = started.some(({ look }) => look !== "ready")
+  const label = t(isStarting ? "views>slots>starts" : "views>slots>started", { count: started.length })
   // The words stand on the side that the arrows do not take, or else above where they part.
   const middle = centre(from).x
   const sides = new Set(started.map(({ points }) => Math.sign((points[1]?.x ?? 0) - middle)))

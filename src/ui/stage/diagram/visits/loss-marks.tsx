@@ -61,7 +61,7 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     if (twin) continue
     const isRepeated =
       alike.length > 1 || alike.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < labelDistanceMin)
-    const label = isRepeated ? undefined : labelPlace(point, words, taken, layout.width)
+    const label = isRepeated && !loss.name ? undefined : labelPlace(point, words, taken, layout.width)
     // Without its words, a Pod's failed lookup would be taken for a request that the Pod has lost.
     if (loss.name && !label) continue
     if (label) taken.push(label)
