@@ -33,7 +33,7 @@ export const views = {
   },
   legend: {
     cluster:
-      "One colour per workload. Arrows or letters link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
+      "One colour per workload and version. Arrows or letters link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
     application:
       "Requests reach the Pods from the left. Their owners are on the right. A dashed red arrow is a broken reference.",
     history: "Click to rewind, or drag to zoom. Click a mark to ask why it happened.",

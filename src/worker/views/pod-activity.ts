@@ -7,7 +7,7 @@ import type { Kernel } from "../../core/sim/kernel.ts"
 import { usedBy } from "../../kubernetes/kubelet/server/summary.ts"
 import { lastSampleAt } from "../../machine/containers/resources/counters.ts"
 import { podIn } from "../../machine/containers/runtime/records.ts"
-import type { HostNetwork } from "../../machine/net/host-network.ts"
+import { networkOn } from "../observers/packets/places.ts"
 import { recentConnections, type Connection } from "./graph/calls.ts"
 import { podKey } from "./graph/object-index.ts"
 
@@ -25,7 +25,7 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
   const coresUsed = new Map<string, number>()
   const connections: Connection[] = []
   // A policy for incoming connections drops them on the receiver's node.
-  const allDrops = kernel.hosts.flatMap((host) => networkOf(host)?.policyDrops ?? [])
+  const allDrops = kernel.hosts.flatMap((host) => networkOn(host)?.policyDrops ?? [])
   for (const host of kernel.hosts) {
     const own = byNode.get(host.spec.name)
     if (!own || !kernel.owns(host.id) || host.condition !== "up" || host.removed) continue
@@ -33,7 +33,7 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
       const cores = coresUsedBy(pod, host, kernel.now)
       if (cores !== undefined) coresUsed.set(podKey(pod), cores)
     }
-    const network = networkOf(host)
+    const network = networkOn(host)
     // A Pod on the host's network cannot be told from the kubelet.
     const addresses = new Set(own.flatMap(({ spec, status }) => (spec.hostNetwork ? [] : (status.podIP ?? []))))
     const tracked = network?.tracked.values() ?? []
@@ -45,9 +45,6 @@ export function viewPodActivity(kernel: Kernel, pods: readonly Pod[]): PodActivi
   }
   return { coresUsed, connections }
 }
-
-const networkOf = ({ actors }: Host): HostNetwork | undefined =>
-  (actors[0]?.state as { readonly network?: HostNetwork } | undefined)?.network
 
 function coresUsedBy({ metadata }: Pod, host: Host, now: Micros): number | undefined {
   const disk = { read: (key: string) => host.disk.view.get(key) }
