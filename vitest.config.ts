@@ -7,7 +7,7 @@ import { currentTier, filesToRun, titlesIn } from "./src/tooling/test-tiers.ts"
 shareCompileCache()
 generate()
 
-const files = filesToRun("{src,e2e}/**/*.test.ts")
+const files = filesToRun("{src,e2e}/**/*.test.{ts,tsx}")
 const matching = (...globs: string[]): string[] => files.filter((path) => globs.some((glob) => matchesGlob(path, glob)))
 
 /** These tests of the page run whole clusters and change no module's state, so they can share the faster modules. */

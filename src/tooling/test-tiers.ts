@@ -45,7 +45,7 @@ export const filesIn = (tier: Tier, glob: string): string[] =>
     .filter((path) => !tiersAfter(tier).includes(tierOfFile(path)))
     .map((path) => path.replaceAll("\\", "/"))
 
-export const testFiles = "{src,e2e}/**/*.{test,spec}.ts"
+export const testFiles = "{src,e2e}/**/*.{test,spec}.{ts,tsx}"
 
 export const filesWithSlowTests = (glob: string = testFiles): string[] =>
   filesIn("slow", glob).filter((path) => / @slow\b/.test(readFileSync(path, "utf8")))
