@@ -4,7 +4,7 @@ import { EmbeddedMain } from "./main.tsx"
 import { useWorld } from "../cluster/engine/world.ts"
 import { Clock, Header as PageHeader, Title } from "../app/layout/header.tsx"
 import { useSettings } from "../view-state/settings.ts"
-import type { Tab } from "../view-state/panes.ts"
+import { sheetOf, type Tab } from "../view-state/panes.ts"
 import { useText } from "../widgets/text.ts"
 import { Timeline } from "../stage/timeline/timeline.tsx"
 import { IconButton } from "../widgets/icon-button.tsx"
@@ -32,7 +32,7 @@ interface Props {
 /** The embedded page: the diagram, the timeline, and the panes that its author chose. A SCORM package has the site's layout. */
 export function EmbeddedApp({ label, panes, hasHint, reset, openInNewTab }: Props) {
   const showsExperiment = useIsExperimentShown()
-  const sheet = useSettings((state) => state.sheet)
+  const sheet = useSettings(sheetOf)
   const isOnePane = useIsOnePane()
   return (
     <div data-layout="compact" className="flex h-full flex-col">

@@ -5,7 +5,7 @@ import { useIsOnePane } from "../platform/use-compact.ts"
 import { useWorld } from "../cluster/engine/world.ts"
 import { settings, showSheet, useSettings } from "../view-state/settings.ts"
 import { DiagramArea } from "../app/layout/diagram-area.tsx"
-import { paneOf, type Tab } from "../view-state/panes.ts"
+import { paneOf, sheetOf, type Tab } from "../view-state/panes.ts"
 import { MaximizeButton } from "../widgets/pane-bar.tsx"
 import { BrowserResponses } from "../tools/browser/index.tsx"
 import { ScenarioFailureBanner } from "./scenario-failure-banner.tsx"
@@ -36,7 +36,8 @@ const terminalBeside = {
 
 /** The diagram, and one of the panes that the embed's author chose. */
 export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[]; readonly hasHint: boolean }) {
-  const sheet = useSettings((state) => (state.sheet === "diagram" ? (panes[0] ?? "events") : state.sheet))
+  const chosen = useSettings(sheetOf)
+  const sheet = chosen === "diagram" ? (panes[0] ?? "events") : chosen
   // Also show a pane that the user opens, even if the author left it out, unless the author chose no panes at all.
   const tabs = panes.length === 0 || panes.includes(sheet) ? panes : [...panes, sheet]
   const showsExperiment = useIsExperimentShown()
@@ -54,11 +55,11 @@ export function EmbeddedMain({ panes, hasHint }: { readonly panes: readonly Tab[
   const isOnePane = useIsOnePane()
   // The event log is the default beside the diagram, but should not take its place.
   useEffect(() => {
-    if (isOnePane && settings.getState().sheet === "events") showSheet("diagram")
+    if (isOnePane && sheetOf(settings.getState()) === "events") showSheet("diagram")
   }, [isOnePane])
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
-  const showsDiagram = useSettings((state) => state.sheet === "diagram") || hasFailed
+  const showsDiagram = chosen === "diagram" || hasFailed
   const isTerminal = sheet === "terminal"
   const height = sheetHeights[isTerminal ? "terminal" : writing ? "writing" : "usual"]
   const row = isTerminal ? terminalBeside : isBeside ? beside : undefined

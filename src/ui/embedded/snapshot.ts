@@ -5,7 +5,7 @@ import { bufferText, draft, type Draft, restoreTexts } from "../tools/editor/dra
 import { newName, save } from "../cluster/engine/connection.ts"
 import { world } from "../cluster/engine/world.ts"
 import { settings, moveSelection, showSheet } from "../view-state/settings.ts"
-import type { Tab } from "../view-state/panes.ts"
+import { sheetOf, type Tab } from "../view-state/panes.ts"
 import type { Session as TerminalSession, SessionSnapshot } from "../tools/terminal/session.ts"
 import { terminalTabs } from "../cluster/engine/terminal-tabs.ts"
 import type { EmbedOptions } from "./address.ts"
@@ -80,7 +80,7 @@ async function snapshotWith(terminal: SessionSnapshot): Promise<Snapshot | undef
   const saved = failed ? undefined : await save()
   if (!saved) return undefined
   const { scratch, tabs, path } = draft.getState()
-  const { sheet, selection } = settings.getState()
+  const { selection } = settings.getState()
   const editor = { text: bufferText(draft.getState()), scratch, tabs, path }
   const { view } = diagramView.getState()
   return {
@@ -90,7 +90,7 @@ async function snapshotWith(terminal: SessionSnapshot): Promise<Snapshot | undef
       speed,
       editor,
       terminal,
-      sheet,
+      sheet: sheetOf(settings.getState()),
       selection,
       view,
       changedFiles: [...readerFiles],

@@ -4,8 +4,9 @@ import { connect } from "../cluster/engine/connection.ts"
 import { world } from "../cluster/engine/world.ts"
 import { FakeEngine } from "../cluster/fixtures/fake-engine.ts"
 import { draft } from "../tools/editor/draft.ts"
-import { settings } from "../view-state/settings.ts"
+import { settings, showSheet } from "../view-state/settings.ts"
 import { applyText } from "./world.ts"
+import { sheetOf } from "../view-state/panes.ts"
 
 test("shows the editor with the error if a manifest is too large or is refused", async () => {
   vi.stubGlobal("requestAnimationFrame", () => 0)
@@ -13,14 +14,14 @@ test("shows the editor with the error if a manifest is too large or is refused",
   connect(engine.handle)
   world.setState({ booted: {} as never })
   for (const manifest of ["x".repeat(1_000_001), "---\n".repeat(1_000)]) {
-    settings.setState({ sheet: "events" })
+    showSheet("events")
     draft.setState({ refused: undefined })
     void applyText(manifest)
-    await expect.poll(() => settings.getState()).toMatchObject({ sheet: "editor" })
+    await expect.poll(() => sheetOf(settings.getState())).toBe("editor")
     expect(draft.getState().refused).toBeDefined()
   }
   expect(engine.requests.filter(({ type }) => type === "run")).toEqual([])
-  settings.setState({ sheet: "events" })
+  showSheet("events")
   void applyText("kind: {")
   const request = await vi.waitUntil(() => engine.requests.find((each) => each.type === "run"))
   engine.respond({ type: "output", outputs: [{ type: "terminal/end", run: request.run, exit: 1 }] })
@@ -30,7 +31,7 @@ test("shows the editor with the error if a manifest is too large or is refused",
     id: (engine.requests.at(-1) as Extract<WorkerRequest, { type: "check" }>).id,
     documents: [],
   })
-  await expect.poll(() => settings.getState()).toMatchObject({ sheet: "editor" })
+  await expect.poll(() => sheetOf(settings.getState())).toBe("editor")
 })
 
 test("applies manifests from the host page one at a time", async () => {

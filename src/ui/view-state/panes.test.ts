@@ -1,5 +1,17 @@
 import { expect, test } from "vitest"
-import { initialPanes, isTabShown, listedTabs, paneOf, tabs, withoutPane, withTab } from "./panes.ts"
+import {
+  initialPanes,
+  isTabShown,
+  listedTabs,
+  openTabs,
+  paneOf,
+  sheetOf,
+  shownTab,
+  tabs,
+  withoutPane,
+  withoutTab,
+  withTab,
+} from "./panes.ts"
 
 const bare = initialPanes("lesson")
 
@@ -23,8 +35,18 @@ test("a maximized pane gives way to a tool that opens elsewhere", () => {
 })
 
 test("closing the pane that fills the screen brings back the diagram", () => {
-  expect(withoutPane({ ...withTab(bare, "details"), maximized: "drawer" }, "drawer")).toEqual({
-    ...bare,
-    closedTabs: ["details"],
-  })
+  const panes = withoutPane({ ...withTab(bare, "details"), maximized: "drawer" }, "drawer")
+  expect([openTabs(panes), sheetOf(panes)]).toEqual([[], "diagram"])
+  expect(panes).toMatchObject({ maximized: undefined, closedTabs: ["details"] })
+})
+
+test("a tool of the layout can be closed, and opened again", () => {
+  const closed = withoutPane(initialPanes("sandbox"), "dock")
+  expect(openTabs(closed)).toEqual(["editor"])
+  expect(openTabs(withTab(closed, "terminal"))).toEqual(["editor", "terminal"])
+})
+
+test("closing a tool shows the one behind it, also on a phone", () => {
+  const panes = withoutTab(withTab(initialPanes("sandbox"), "events"), "events")
+  expect([shownTab(panes, "dock"), sheetOf(panes)]).toEqual(["terminal", "terminal"])
 })

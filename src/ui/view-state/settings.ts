@@ -6,13 +6,20 @@ import type { WhyQuestion } from "./why-question.ts"
 import {
   initialPanes,
   isTabShown,
+  noChoices,
   paneOf,
   allTabs,
+  withChoices,
+  withLayout,
   withoutPane,
   withoutTab,
+  withRevealedTab,
   withTab,
+  type Choices,
+  type Layout,
   type PaneName,
   type Panes,
+  type Sheet,
   type Tab,
   type Arrangement,
 } from "./panes.ts"
@@ -159,7 +166,7 @@ export function showTab(tab: Tab): void {
 export const hidePanes = (hiddenPanes: readonly PaneName[]): void => settings.setState({ hiddenPanes })
 
 /** Opens a tool that the user has not asked for. It does not replace what a phone or an embed shows. */
-export const revealTab = (tab: Tab): void => settings.setState((state) => ({ openTabs: withTab(state, tab).openTabs }))
+export const revealTab = (tab: Tab): void => settings.setState((state) => withRevealedTab(state, tab))
 
 export const closePane = (pane: PaneName): void => settings.setState((state) => withoutPane(state, pane))
 
@@ -178,19 +185,27 @@ export const leaveMaximized = (): void => settings.setState({ maximized: undefin
 
 /** Opens the tools that an arrangement starts with, and `kept`. */
 export function arrangePanes(arrangement: Arrangement, kept: readonly Tab[] = []): void {
-  const panes = initialPanes(arrangement)
-  settings.setState({ ...panes, openTabs: [...panes.openTabs, ...kept] })
+  settings.setState(withChoices(initialPanes(arrangement), { opened: kept }))
 }
 
-export const showOnlyTabs = (openTabs: readonly Tab[]): void => settings.setState({ openTabs, sheet: "diagram" })
+export const setLayout = (layout: Layout, choices: Choices): void =>
+  settings.setState((state) => withLayout(state, layout, choices))
+
+export const showOnlyTabs = (tabs: readonly Tab[]): void =>
+  settings.setState(({ layout, choices }) => ({
+    layout: { ...layout, tabs, sheet: "diagram" },
+    choices: { ...noChoices, hasTimeline: choices.hasTimeline },
+  }))
 
 /** Chooses what a phone or an embed shows, and leaves a maximized pane. */
-export const showSheet = (sheet: Panes["sheet"]): void => settings.setState({ sheet, maximized: undefined })
+export const showSheet = (sheet: Sheet): void =>
+  settings.setState((state) => ({ ...withChoices(state, { sheet }), maximized: undefined }))
 
 export const setEditorEnlarged = (isEditorEnlarged: boolean): void =>
   settings.setState((state) => (state.isEditorEnlarged === isEditorEnlarged ? state : { isEditorEnlarged }))
 
-export const setTimelineOpen = (timelineOpen: boolean): void => settings.setState({ timelineOpen })
+export const setTimelineOpen = (hasTimeline: boolean): void =>
+  settings.setState((state) => withChoices(state, { hasTimeline }))
 
 export const setBranchesOpen = (branchesOpen: boolean): void => settings.setState({ branchesOpen })
 

@@ -11,6 +11,7 @@ import { fakeDatabases } from "../../cluster/fixtures/fake-databases.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
 import { exampleNames } from "../../tools/editor/example-names.ts"
 import type { SavedCluster } from "../../cluster/saving/cluster-store.ts"
+import { openTabs } from "../../view-state/panes.ts"
 
 vi.mock("../../platform/site-data.ts", () => ({ loadSiteData: async () => ({ courses: [], drills: [] }) }))
 
@@ -316,7 +317,7 @@ describe("opening", () => {
         { ...opened, view: { panel: "other", selection: "a".repeat(400), hiddenNamespaces: ["b", "c".repeat(100)] } },
       )
       expect(page.settings.getState()).toMatchObject({ selection: "Pod/a", hiddenNamespaces: ["a"] })
-      expect(page.settings.getState().openTabs.at(-1)).toBe(panel)
+      expect(openTabs(page.settings.getState()).at(-1)).toBe(panel)
     }
   })
 

@@ -1,6 +1,6 @@
 import { isRequirement } from "../../../teaching/lessons/lesson-state.ts"
-import { isGuided, paneOf, type Arrangement } from "../../view-state/panes.ts"
-import { settings, arrangePanes, resetInspection, showOnlyTabs } from "../../view-state/settings.ts"
+import { isGuided, openTabs, paneOf, type Arrangement } from "../../view-state/panes.ts"
+import { settings, arrangePanes, resetInspection } from "../../view-state/settings.ts"
 import { isPractice } from "../../learning/scenario/is-practice.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { currentScreen, navigation } from "../../navigation/navigate.ts"
@@ -26,15 +26,12 @@ export function arrangePanesByActivity(): void {
     arrangedLesson = lesson
     // The instructor tools open beside the sandbox's cluster, whose stage stays as it is.
     if (arrangement === "scenario" && before.arrangement === "sandbox" && "cluster" in currentScreen()) {
-      const onStage = before.openTabs.filter((tab) => tab === "browser" || paneOf(tab) === "drawer")
+      const onStage = openTabs(before).filter((tab) => tab === "browser" || paneOf(tab) === "drawer")
       return arrangePanes(arrangement, onStage)
     }
     if (isGuided(before) && lesson === undefined) showView("cluster")
     forgetVisitedViews()
     arrangePanes(arrangement)
-    // A project that begins without a cluster is done in the machines' shells, and has nothing to apply.
-    if (arrangement === "project" && lessonOn(currentScreen())?.cluster["setup"] === "manual")
-      showOnlyTabs(["terminal"])
     resetInspection()
   }
   navigation.subscribe(arrange)

@@ -6,7 +6,7 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { isGuided, isTabShown, offersTerminal, type Tab } from "../../view-state/panes.ts"
+import { isGuided, isTabShown, offersTerminal, sheetOf, type Tab } from "../../view-state/panes.ts"
 import { showTab, toggleTab, useSettings, type Settings } from "../../view-state/settings.ts"
 import { useCompact, useIsPhone } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
@@ -105,7 +105,7 @@ function Place(): ReactNode {
 export function ToolToggle({ tab }: { readonly tab: Tab }): ReactNode {
   const t = useText()
   const isPhone = useIsPhone()
-  const isShown = useSettings((state) => (isPhone ? state.sheet === tab : isTabShown(state, tab)))
+  const isShown = useSettings((state) => (isPhone ? sheetOf(state) === tab : isTabShown(state, tab)))
   const Icon = tabIcons[tab]
   return (
     <button

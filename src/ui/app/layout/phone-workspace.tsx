@@ -4,7 +4,7 @@ import { CaptionStrip } from "../../stage/diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useIsOnePane } from "../../platform/use-compact.ts"
-import { listedTabs, paneOf, type Tab } from "../../view-state/panes.ts"
+import { listedTabs, paneOf, sheetOf, type Tab } from "../../view-state/panes.ts"
 import { useSettings, showSheet } from "../../view-state/settings.ts"
 import { MaximizeButton } from "../../widgets/pane-bar.tsx"
 import { NoticesSlot, TrialSlot } from "../../widgets/slot.tsx"
@@ -34,7 +34,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
   const showsExperiment = useIsExperimentShown()
   const showsComparison = useDiagramView(({ historyRange }) => "compares" in historyRange)
   const panes = useSettings((state) => state)
-  const { arrangement, maximized, sheet } = panes
+  const { arrangement, maximized } = panes
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
   const isOnePane = useIsOnePane()
@@ -47,7 +47,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
     ? (["diagram", ...listedTabs(panes)] as const)
     : listedTabs(panes).filter((tab) => only.includes(tab))
   const tabs = isTaskTab ? (["lesson", ...surfaces] as const) : surfaces
-  const shown = tabs.find((tab) => tab === sheet && !hasFailed) ?? surfaces[0] ?? "terminal"
+  const shown = tabs.find((tab) => tab === sheetOf(panes) && !hasFailed) ?? surfaces[0] ?? "terminal"
   const showsSite = shown === "diagram" && !showsExperiment && !showsComparison
   const diagram = hasDiagram && (
     <div

@@ -10,12 +10,13 @@ import { useDelayedFlag } from "../../platform/use-delayed-flag.ts"
 import { useHistory } from "../../tools/actions/use-history.ts"
 import { useIsExperimentShown } from "../../view-state/staged-experiment.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
+import { isTimelineOpen } from "../../view-state/panes.ts"
 
 const settleMillis = 500
 
 /** The timeline. It opens by itself when the user first travels in time, and in an incident, whose past is evidence. */
 export function TimeBar(): ReactNode {
-  const isOpen = useSettings(({ timelineOpen }) => timelineOpen)
+  const isOpen = useSettings(isTimelineOpen)
   const showsExperiment = useIsExperimentShown()
   const showsBranches = useSettings(({ branchesOpen }) => branchesOpen)
   const hasLecture = useWorld(({ moments }) => moments.length > 0)

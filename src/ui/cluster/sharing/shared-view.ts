@@ -2,7 +2,7 @@
 import { diagramView, setSideBySide, showView } from "../../view-state/diagram-view.ts"
 import { hideNamespaces, revealTab, setSelection, settings } from "../../view-state/settings.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import type { Tab } from "../../view-state/panes.ts"
+import { openTabs, type Tab } from "../../view-state/panes.ts"
 import { compareWith, currentPair } from "../engine/compared-branch.ts"
 
 /** The tools of which a link reopens the one that was shown last. */
@@ -38,11 +38,11 @@ export const comparedBranch = (): number | undefined =>
   diagramView.getState().sideBySide ? currentPair().second?.id : undefined
 
 export function viewToShare(): JsonObject {
-  const { selection, openTabs, hiddenNamespaces } = settings.getState()
+  const { selection, hiddenNamespaces } = settings.getState()
   const compared = comparedBranch()
   return {
     ...(compared !== undefined && { compared }),
-    panel: openTabs.findLast((tab) => sharedTabs.includes(tab)) ?? "editor",
+    panel: openTabs(settings.getState()).findLast((tab) => sharedTabs.includes(tab)) ?? "editor",
     hiddenNamespaces: [...hiddenNamespaces],
     diagram: diagramView.getState().view,
     ...(selection === undefined ? {} : { selection }),

@@ -6,7 +6,7 @@ import { useWorld } from "../../cluster/engine/world.ts"
 import { DiagramArea } from "../../app/layout/diagram-area.tsx"
 import { Dialogs } from "../../app/layout/dialogs.tsx"
 import { TimeBar } from "../../app/layout/time-bar.tsx"
-import type { Tab } from "../../view-state/panes.ts"
+import { isTabShown, sheetOf, type Tab } from "../../view-state/panes.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { mediaHook } from "../../platform/use-compact.ts"
 import { useText } from "../../widgets/text.ts"
@@ -35,12 +35,14 @@ const useIsNarrow = mediaHook("(width < 500px)")
 export function DockedApp({ panes, ...actions }: Props): ReactNode {
   const t = useText()
   const [isWide, isTall, isNarrow] = [useIsWide(), useIsTall(), useIsNarrow()]
-  const { sheet, openTabs, maximized } = useSettings((state) => state)
+  const sheet = useSettings(sheetOf)
+  const maximized = useSettings((state) => state.maximized)
+  const hasBrowser = useSettings((state) => isTabShown(state, "browser"))
   // The reason for a failure is shown on the diagram.
   const hasFailed = useWorld(({ failed }) => failed !== undefined)
   const goal = useStore(repairGoal)
   const tool = sheet === "diagram" ? (panes[0] ?? "terminal") : sheet
-  const tabs = [...new Set([...panes, ...openTabs.filter((tab) => tab === "browser"), tool])]
+  const tabs = [...new Set([...panes, ...(hasBrowser ? ["browser" as const] : []), tool])]
   const hasTools = panes.length > 0 && maximized !== "diagram"
   const isEditing = hasTools && tool === "editor"
   const controls = <Controls {...actions} />

@@ -18,7 +18,6 @@ import { TaskStatusSlot } from "../../widgets/slot.tsx"
 import { FeedbackText, GoalFeedback } from "../../tools/why/goal-feedback.tsx"
 import { startAttack, undoAttack } from "./runner/step-actions.ts"
 import { useAttackFigure } from "./use-attack-figure.ts"
-import { revealTab } from "../../view-state/settings.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -52,7 +51,6 @@ export function AttackCard({ lesson, step, attack, record, waits }: Props): Reac
   const retry = (): void => {
     setUndone(current?.filter(({ state }) => state !== "open"))
     undoAttack(attack)
-    if (attack.compares) revealTab("terminal")
   }
   const shareFrom = (from: number): void => {
     const { parts, exclude } = currentDisplay()

@@ -25,7 +25,10 @@ export function EvidenceButton({ icon, label, title, name, children }: Props): R
   const [isOpen, setIsOpen] = useState(false)
   const opener = useRef<HTMLElement>(undefined)
   // The evidence would cover a tool that opens.
-  useEffect(() => settings.subscribe((state, before) => state.openTabs !== before.openTabs && setIsOpen(false)), [])
+  useEffect(
+    () => settings.subscribe((state, before) => state.choices.opened !== before.choices.opened && setIsOpen(false)),
+    [],
+  )
   const close = (): void => {
     setIsOpen(false)
     opener.current?.focus()

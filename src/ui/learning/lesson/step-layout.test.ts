@@ -10,13 +10,14 @@ const question = { type: "predict", blocks: [] }
 const example = { type: "words", blocks: [manifest] }
 
 /** That of the last part that has a task. */
-function layoutOf(steps: readonly object[], place = {}) {
-  const lesson = { steps } as Lesson
+function layoutOf(steps: readonly object[], place = {}, cluster = {}) {
+  const lesson = { steps, cluster } as Lesson
   const parts = partsOf(lesson)
   return stepLayout(lesson, {
     part: parts.at(-2) as Part,
     previous: parts.at(-3),
     isFinished: false,
+    isComparing: false,
     editsInText: false,
     ...place,
   })
@@ -55,4 +56,12 @@ test("a phone shows what a command did to the site that its step watches", () =>
 
 test("for a screen reader, the editor stays in the text", () => {
   expect(layoutOf([task([manifest])], { editsInText: true })).toMatchObject({ editor: undefined, edited: [] })
+})
+
+test("a project keeps its tools, until a comparison takes the stage", () => {
+  const requirement = { ...task(), title: ["Serve the shop"] }
+  expect(layoutOf([task()]).projectTools).toEqual([])
+  expect(layoutOf([requirement]).projectTools).toEqual(["editor", "terminal"])
+  expect(layoutOf([requirement], {}, { setup: "manual" }).projectTools).toEqual(["terminal"])
+  expect(layoutOf([requirement], { isComparing: true })).toMatchObject({ projectTools: [], hasTerminal: false })
 })

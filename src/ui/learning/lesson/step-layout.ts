@@ -2,6 +2,7 @@
 import { codeIn } from "../../../teaching/lessons/code-blocks.ts"
 import type { Block, CodeBlock, Lesson, Step } from "../../../teaching/lessons/contract.ts"
 import { filledIn, inlinesIn, isManifest } from "../../../teaching/lessons/expressions.ts"
+import { isRequirement } from "../../../teaching/lessons/lesson-state.ts"
 import type { Tab } from "../../view-state/panes.ts"
 import type { Part } from "../../../teaching/lessons/parts.ts"
 
@@ -10,6 +11,8 @@ export interface StepLayout {
   readonly editor: "task-editor" | "editor" | undefined
   readonly hasTerminal: boolean
   readonly hasTimeline: boolean
+  /** A project is one piece of work, which keeps these tools in all its parts. */
+  readonly projectTools: readonly Tab[]
   /** What a phone shows below the task. */
   readonly surface: Tab | "diagram"
   /** The steps whose editors move from the text to the stage, by index. */
@@ -21,6 +24,8 @@ export interface StepPlace {
   readonly previous: Part | undefined
   /** Whether the learner is reading the part's outcome. */
   readonly isFinished: boolean
+  /** Whether an attack that compares two workloads has started. */
+  readonly isComparing: boolean
   /** Whether editors stay in the text, where they are in reading order. */
   readonly editsInText: boolean
 }
@@ -49,7 +54,25 @@ const mentionsKubectl = (blocks: readonly Block[]): boolean =>
 /** A site that refreshes by itself is shown below a phone's diagram. */
 const opensPage = ({ browser }: Step): boolean => Boolean(browser?.url.length && !browser.autoRefresh)
 
-export function stepLayout(lesson: Pick<Lesson, "steps">, place: StepPlace): StepLayout {
+type Content = Pick<Lesson, "steps" | "cluster">
+
+const diagramOnly: StepLayout = {
+  editor: undefined,
+  hasTerminal: false,
+  hasTimeline: false,
+  projectTools: [],
+  surface: "diagram",
+  edited: [],
+}
+
+function projectToolsOf({ steps, cluster }: Content): readonly Tab[] {
+  if (!steps.some(isRequirement)) return []
+  // A project that begins without a cluster is done in the machines' shells, and has nothing to apply.
+  return cluster["setup"] === "manual" ? ["terminal"] : ["editor", "terminal"]
+}
+
+export function stepLayout(lesson: Content, place: StepPlace): StepLayout {
+  if (place.part.tasks.length === 0 || place.isComparing) return diagramOnly
   const layout = layoutOfWork(lesson, place)
   if (!place.isFinished) return layout
   // An outcome is about the cluster, so the diagram gets the editor's room.
@@ -71,9 +94,7 @@ export function stepLayout(lesson: Pick<Lesson, "steps">, place: StepPlace): Ste
 const stepsAt = ({ steps }: Pick<Lesson, "steps">, indexes: readonly number[]): readonly Step[] =>
   indexes.map((index) => steps[index] as Step)
 
-function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInText }: StepPlace): StepLayout {
-  if (part.tasks.length === 0)
-    return { editor: undefined, hasTerminal: false, hasTimeline: false, surface: "diagram", edited: [] }
+function layoutOfWork(lesson: Content, { part, previous, editsInText }: StepPlace): StepLayout {
   const steps = stepsAt(lesson, [...part.text, ...part.tasks])
   const hints = steps.flatMap((step) => ("hints" in step ? step.hints.flat() : []))
   const links = linksIn(steps)
@@ -105,6 +126,7 @@ function layoutOfWork(lesson: Pick<Lesson, "steps">, { part, previous, editsInTe
     editor,
     hasTerminal: isTyped || alsoTypes || readsOutput || givesCommand(steps) || links.includes("view:terminal"),
     hasTimeline: editor === undefined && links.some((to) => to.startsWith("#")),
+    projectTools: projectToolsOf(lesson),
     surface: editor ?? (isTyped ? "terminal" : steps.some(opensPage) ? "browser" : "diagram"),
     edited: editsInText ? [] : edited,
   }

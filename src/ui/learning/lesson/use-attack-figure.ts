@@ -4,11 +4,10 @@ import type { Attack } from "../../../teaching/lessons/contract.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useDirection } from "../../stage/diagram/direction.ts"
 import { setHistoryRange, showView, useDiagramView } from "../../view-state/diagram-view.ts"
-import { closePane, closeTab, settings, showSheet } from "../../view-state/settings.ts"
 import { RendersInPlace } from "../../widgets/slot.tsx"
 
 /**
- * Gives the stage to an attack that compares two workloads. A diagram that counts their visitors stays at the end. Any
+ * Chooses the view at the end of an attack that compares two workloads. A diagram that counts their visitors stays. Any
  * other gives way to their History.
  */
 export function useAttackFigure({ id, goals, compares }: Attack): void {
@@ -21,12 +20,7 @@ export function useAttackFigure({ id, goals, compares }: Attack): void {
   const isHistoryShown = useDiagramView(({ view }) => view === "history")
   const drawsVisitors = useDirection(({ display }) => display.parts.includes("users"))
   useEffect(() => {
-    if (!names || from === undefined) return undefined
-    closeTab("editor")
-    // A listener would not notice that the terminal has closed.
-    if (!settings.getState().screenReader) closePane("dock")
-    showSheet("diagram")
-    if (until === undefined || drawsVisitors) return undefined
+    if (!names || from === undefined || until === undefined || drawsVisitors) return undefined
     showView("history")
     return () => void showView("cluster")
   }, [names, from, until, drawsVisitors])

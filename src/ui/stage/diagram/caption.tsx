@@ -9,7 +9,7 @@ import { useShowsHint } from "./use-shows-hint.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
-import { isGuided } from "../../view-state/panes.ts"
+import { isGuided, sheetOf } from "../../view-state/panes.ts"
 
 /**
  * The latest notable event, below the action that preceded it. Otherwise a hint while the cluster is empty, or how to
@@ -60,7 +60,7 @@ export function Caption() {
 export function CaptionStrip({ hasHint = true }: { readonly hasHint?: boolean }) {
   const line = useCaption()
   const showsHint = useShowsHint() && hasHint
-  const isLogOpen = useSettings(({ sheet }) => sheet === "events")
+  const isLogOpen = useSettings((state) => sheetOf(state) === "events")
   if (showsHint) return <Hint className="w-full border-t border-line bg-surface py-1 pr-1 pl-2" />
   if (!line || isLogOpen) return null
   return (

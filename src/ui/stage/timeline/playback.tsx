@@ -6,6 +6,7 @@ import { useSettings } from "../../view-state/settings.ts"
 import { grouped, speedText } from "../../view-state/speed.ts"
 import { useText } from "../../widgets/text.ts"
 import { barButton } from "../../widgets/bar-button.tsx"
+import { isTimelineOpen } from "../../view-state/panes.ts"
 
 export function PlayButton(): ReactNode {
   const t = useText()
@@ -37,7 +38,7 @@ export function UnusualSpeed(): ReactNode {
     on && factor > 0 && factor < 0.5 ? grouped(Number((1 / factor).toPrecision(2))) : "",
   )
   const speed = useWorld((state) => (state.playing ? state.speed : 1))
-  const hasSpeedMenu = useSettings(({ timelineOpen }) => timelineOpen)
+  const hasSpeedMenu = useSettings(isTimelineOpen)
   if (!isFollowing && (speed === 1 || hasSpeedMenu)) return null
   const slowMotion = slower === "" ? t("follow>badge") : t("follow>badgeSpeed", { times: slower })
   return (

@@ -9,7 +9,7 @@ import { act } from "../../cluster/engine/connection.ts"
 import { inHistory, world } from "../../cluster/engine/world.ts"
 import type { Action } from "../../widgets/action.ts"
 import { closePane, revealTab, settings, showTab } from "../../view-state/settings.ts"
-import { isGuided } from "../../view-state/panes.ts"
+import { isGuided, sheetOf } from "../../view-state/panes.ts"
 
 export function openUrl(url: string): void {
   showTab("browser")
@@ -19,7 +19,7 @@ export function openUrl(url: string): void {
 /** Shows the pane without the user having asked. On a small screen, it does not replace what a lesson shows. */
 export function revealBrowser(): void {
   const panes = settings.getState()
-  if (panes.sheet === "lesson" || isGuided(panes)) revealTab("browser")
+  if (sheetOf(panes) === "lesson" || isGuided(panes)) revealTab("browser")
   else showTab("browser")
 }
 

@@ -77,7 +77,7 @@ import { visit } from "../../cluster/engine/visit.ts"
 import { lectureActions } from "./lecture-actions.ts"
 import { askSelection } from "./ask-why.ts"
 import type { Action } from "../../widgets/action.ts"
-import { shownTab, tabs, type Tab } from "../../view-state/panes.ts"
+import { isTimelineOpen, shownTab, tabs, type Tab } from "../../view-state/panes.ts"
 import { openGrading, openSitePage } from "../../navigation/links.ts"
 import { share } from "../../cluster/sharing/sharing.ts"
 import { currentScreen } from "../../navigation/navigate.ts"
@@ -177,7 +177,7 @@ export const pageActions = {
   timeline: {
     icon: History,
     does: "help>press>timeline",
-    run: () => setTimelineOpen(!settings.getState().timelineOpen),
+    run: () => setTimelineOpen(!isTimelineOpen(settings.getState())),
   },
   terminal: { icon: SquareTerminal, key: "k", does: "help>press>terminal", run: openTerminal },
   lesson: { icon: GraduationCap, key: "o", does: "help>press>lesson", run: goToLesson },

@@ -27,6 +27,7 @@ import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldStep
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 import { millis } from "../../../../core/base/time.ts"
 import { goalWaitSpeed } from "../../../cluster/engine/goal-wait.ts"
+import { sheetOf } from "../../../view-state/panes.ts"
 
 /**
  * Saves the learner's new position in the lesson (`walk`), and applies the effects of the newly opened steps to the
@@ -105,7 +106,7 @@ export function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): v
     const doneFor = groupAt(lesson, step).some((index) => isStepDoneFor(lessonRecordOf(lesson), index))
     for (const goal of goals)
       emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: true, ...(doneFor && { doneFor }) })
-    setUnseenGoal(settings.getState().sheet !== "lesson")
+    setUnseenGoal(sheetOf(settings.getState()) !== "lesson")
     if (isAttack || now.speed === goalWaitSpeed) pace(true, 1)
     void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))
   }

@@ -22,6 +22,7 @@ import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { coachLesson } from "../../../tools/coach/ask.ts"
 import { unrecordedAnswers } from "./unrecorded-answers.ts"
 import { coachedLesson } from "./coaching.ts"
+import { sheetOf } from "../../../view-state/panes.ts"
 
 let stopFollowing = (): void => undefined
 
@@ -43,7 +44,7 @@ export function followCluster(lesson: Lesson, isResumed: boolean): void {
     restoreMarks(lesson, state.scenarioRun)
   }
   const subscriptions = [
-    settings.subscribe(({ sheet }) => sheet === "lesson" && setUnseenGoal(false)),
+    settings.subscribe((state) => sheetOf(state) === "lesson" && setUnseenGoal(false)),
     currentCluster.subscribe(catchUp),
     navigation.subscribe(catchUp),
     // A restored backup can move the learner's place to another cluster.

@@ -8,6 +8,7 @@ import { draft, setDraftText } from "../../../tools/editor/draft.ts"
 import { diagramView } from "../../../view-state/diagram-view.ts"
 import { settings, showTab } from "../../../view-state/settings.ts"
 import { editSetup, showReplay, useEditedText } from "./what-if.ts"
+import { openTabs } from "../../../view-state/panes.ts"
 
 vi.mock("../../../cluster/engine/compared-branch.ts", { spy: true })
 // Lets a hook read its store outside a component.
@@ -41,9 +42,9 @@ test.each([
 
 test("a replay closes the dock", () => {
   showTab("traffic")
-  expect(settings.getState().openTabs).toContain("traffic")
+  expect(openTabs(settings.getState())).toContain("traffic")
   replay()
-  expect(settings.getState().openTabs).not.toContain("traffic")
+  expect(openTabs(settings.getState())).not.toContain("traffic")
 })
 
 test("Undo is offered for a new action, but not for a replayed one", () => {

@@ -1,0 +1,80 @@
+// Derives a lesson's panes. The step gives the layout, and the learner's choices apply on top of it until the step ends.
+import type { Part } from "../../../teaching/lessons/parts.ts"
+import { openTabs, paneOf, sheetOf, type Choices, type Layout, type Panes, type Tab } from "../../view-state/panes.ts"
+import type { StepLayout } from "./step-layout.ts"
+
+/** With one pane, a part begins with its text, and the learner chooses when to leave it. */
+export function layoutOf(step: StepLayout, isOnePane: boolean): Layout {
+  const asked = [step.hasTerminal ? "terminal" : undefined, step.editor] as const
+  const own = asked.filter((tab) => tab !== undefined)
+  return {
+    tabs: [...step.projectTools.filter((tab) => !own.some((each) => each === tab)), ...own],
+    sheet: isOnePane ? "lesson" : step.surface,
+    hasTimeline: step.hasTimeline,
+  }
+}
+
+/**
+ * Why the layout is replaced:
+ *
+ * - "task": a new part has opened, or the learner is back at work after a comparison.
+ * - "full-stage": a comparison or the lesson's ending has begun, which needs no tool.
+ * - "outcome": the part is finished.
+ * - "same-task": the step was restarted, or the window's size has changed.
+ */
+export type LayoutChange = "task" | "full-stage" | "outcome" | "same-task"
+
+/** Where the learner is. */
+export interface Stage {
+  readonly part: Part
+  readonly isFinished: boolean
+  readonly isComparing: boolean
+}
+
+/** `before` is undefined when the reader opens, which it also does after a restart of the step. */
+export function layoutChange(before: Stage | undefined, { part, isFinished, isComparing }: Stage): LayoutChange {
+  const isNewPart = before !== undefined && before.part !== part
+  const isEnding = part.tasks.length === 0
+  if (isEnding && before?.part !== part) return "full-stage"
+  if (isComparing !== (before?.isComparing ?? false)) return isComparing ? "full-stage" : "task"
+  if (isNewPart) return "task"
+  return isFinished ? "outcome" : "same-task"
+}
+
+/** What the learner is in the middle of. */
+export interface Work {
+  /** A goal can pass while the learner is typing their next change. */
+  readonly isTyping: boolean
+  /** Whether a command, such as `kubectl edit`, waits for the editor. */
+  readonly isCommandEditing: boolean
+  readonly isCommandRunning: boolean
+  /** A listener would not notice that the terminal has closed, and would look for it with F6. */
+  readonly usesScreenReader: boolean
+}
+
+/** The choices that outlast a change of the layout. A tool that is in use stays open, whoever opened it. */
+export function keptChoices(panes: Panes, next: Layout, change: LayoutChange, work: Work): Choices {
+  const isSamePart = change === "outcome" || change === "same-task"
+  const isInUse = (tab: Tab): boolean => {
+    if (tab === "editor" && work.isCommandEditing) return true
+    if (paneOf(tab) === "editor") return isSamePart && work.isTyping
+    if (tab === "terminal") return work.usesScreenReader || (work.isCommandRunning && change !== "full-stage")
+    // The Browser shows a page of the cluster, which later steps go on using.
+    return tab === "browser"
+  }
+  const isStillChosen = (tab: Tab): boolean =>
+    panes.choices.opened.includes(tab) && (change === "same-task" || (change === "outcome" && paneOf(tab) !== "editor"))
+  const opened = openTabs(panes).filter((tab) => isInUse(tab) || isStillChosen(tab))
+
+  const sheet = sheetOf(panes)
+  const canStay = sheet === "diagram" || sheet === "lesson" || opened.includes(sheet) || next.tabs.includes(sheet)
+  const isEditing = paneOf(sheet) === "editor" && (work.isCommandEditing || (isSamePart && work.isTyping))
+  // An outcome takes a phone to the diagram if it is about the diagram.
+  const staysOnSheet = canStay && (isEditing || (change === "outcome" && next.sheet !== "diagram"))
+  return {
+    opened,
+    closed: [],
+    sheet: staysOnSheet ? sheet : undefined,
+    hasTimeline: isSamePart && panes.choices.hasTimeline ? true : undefined,
+  }
+}
