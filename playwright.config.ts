@@ -2,7 +2,8 @@ import { defineConfig } from "@playwright/test"
 import { returningVisitor } from "./e2e/support/chromium.ts"
 import { freePort } from "./e2e/support/free-port.ts"
 import { timeout } from "./e2e/support/timeout.ts"
-import { currentTier, filesToRun, titlesIn } from "./src/tooling/test-tiers.ts"
+import { filesToRun } from "./src/tooling/test-files.ts"
+import { currentTier, titlesIn } from "./src/tooling/test-tiers.ts"
 
 // Workers also load this file. They inherit these variables from the main process and the global setup.
 const executablePath = process.env["CHROME_PATH"]

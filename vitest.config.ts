@@ -2,7 +2,8 @@ import { matchesGlob } from "node:path"
 import { defineConfig, type TestUserConfig } from "vitest/config"
 import { shareCompileCache } from "./src/tooling/compile-cache.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
-import { currentTier, filesToRun, titlesIn } from "./src/tooling/test-tiers.ts"
+import { filesToRun } from "./src/tooling/test-files.ts"
+import { currentTier, titlesIn } from "./src/tooling/test-tiers.ts"
 
 shareCompileCache()
 generate()

@@ -1,4 +1,3 @@
-// @slow
 // The site as a static host serves it under a sub-path.
 import type { Page } from "@playwright/test"
 import { openCourseHome, reachInStep, skipStep } from "./support/course.ts"
@@ -29,7 +28,7 @@ async function expectAddress(page: Page, query: string, title: string | RegExp):
   await expect(page).toHaveTitle(typeof title === "string" ? `${title} · Orrery` : title)
 }
 
-test("the course, a path and a lesson have addresses, and Back, Forward and reload keep the place", async ({
+test("the course, a path and a lesson have addresses, and Back, Forward and reload keep the place @slow", async ({
   page,
 }) => {
   await page.goto(`${site}?page=course`)

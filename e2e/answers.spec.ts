@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { sampleCases } from "../src/dev/testing/sample-cases.ts"
 import { answerNames, readAnswer } from "../src/tooling/answers/read.ts"
@@ -11,7 +10,7 @@ const feedback = (page: Page) => page.frameLocator("aside iframe").getByTestId("
 const expectStage = (page: Page, text: string) =>
   expect(page.locator("aside [role=status]")).toContainText(text, { timeout: timeout(60) })
 
-test("a pasted error leads to a cluster with that error, which the reader repairs", async ({ page }) => {
+test("a pasted error leads to a cluster with that error, which the reader repairs @slow", async ({ page }) => {
   await page.goto(`/?page=course&q=${encodeURIComponent('Error: secret "stripe-keys" not found')}`)
   await expect(results(page).first()).toHaveText(/^What does CreateContainerConfigError mean/)
   await results(page).first().click()
@@ -35,7 +34,7 @@ test("a pasted error leads to a cluster with that error, which the reader repair
   await expect(page.getByRole("searchbox")).toHaveValue(/stripe-keys/)
 })
 
-test("Check types nothing, and scaling to zero is no repair, even after a real one", async ({ page }) => {
+test("Check types nothing, and scaling to zero is no repair, even after a real one @slow", async ({ page }) => {
   await page.goto("/answers/pod-pending.html")
   await page.getByRole("button", { name: "Try it" }).first().click()
   await expectStage(page, "Repair it")
@@ -51,7 +50,7 @@ test("Check types nothing, and scaling to zero is no repair, even after a real o
   await expect(terminal).toContainText(/web scaled\s*learner@laptop:~\$\s*$/)
 })
 
-test("the palette and a Pod in the sandbox link to an answer", async ({ page, terminal }) => {
+test("the palette and a Pod in the sandbox link to an answer @slow", async ({ page, terminal }) => {
   await terminal.run("kubectl run web --image=nginx:1.72")
   await page.getByTestId("card-pods/default/web").click()
   await expect(page.getByRole("link", { name: /usual causes/ })).toHaveAttribute("href", /^answers\//)
@@ -62,7 +61,7 @@ test("the palette and a Pod in the sandbox link to an answer", async ({ page, te
   await expect(results(page).first()).toBeFocused()
 })
 
-test("a pasted message opens its row, or is told that no answer fits", async ({ page }) => {
+test("a pasted message opens its row, or is told that no answer fits @slow", async ({ page }) => {
   await page.goto("/answers/index.html")
   await page.getByRole("searchbox").fill("etcdserver: mvcc: database space exceeded")
   await expect(page.getByRole("status")).toContainText("No answer fits")
@@ -74,7 +73,7 @@ test("a pasted message opens its row, or is told that no answer fits", async ({ 
   await expect(page.locator("tr:target")).toBeInViewport()
 })
 
-test("a result opens the step that it names, as a preview until the learner reaches it", async ({ page }) => {
+test("a result opens the step that it names, as a preview until the learner reaches it @slow", async ({ page }) => {
   await page.goto("/?page=course&q=--force-conflicts")
   const result = results(page)
     .filter({ hasText: /Lesson · (Step [2-9]|Summary)/ })
@@ -89,7 +88,7 @@ test("a result opens the step that it names, as a preview until the learner reac
 })
 
 for (const address of ["/answers/index.html", "/?page=course"])
-  test(`a manifest that is pasted into the search of ${address} is handed over with its lines`, async ({
+  test(`a manifest that is pasted into the search of ${address} is handed over with its lines @slow`, async ({
     page,
     context,
   }) => {
@@ -107,7 +106,7 @@ for (const address of ["/answers/index.html", "/?page=course"])
     expect(await page.evaluate(() => sessionStorage.getItem("orrery.pasted-manifest"))).toBe(manifest)
   })
 
-test("an answer loads neither the simulator nor the search until the reader acts", async ({ page }) => {
+test("an answer loads neither the simulator nor the search until the reader acts @slow", async ({ page }) => {
   const scripts: string[] = []
   page.on("request", (request) => request.url().endsWith(".js") && scripts.push(new URL(request.url()).pathname))
   await page.goto("/answers/crashloopbackoff.html")
@@ -115,7 +114,7 @@ test("an answer loads neither the simulator nor the search until the reader acts
   await expectAccessible(page)
 })
 
-test("on a phone, the fix stays in view beside the cluster", async ({ page }) => {
+test("on a phone, the fix stays in view beside the cluster @slow", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto("/answers/ingress-404.html")
   await page.getByRole("button", { name: "Try it" }).first().click()

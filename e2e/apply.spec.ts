@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { loadExample, monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -18,7 +17,7 @@ async function apply(cluster: EngineDriver): Promise<void> {
   await cluster.advanceUntil(button.filter({ hasText: /^Apply$/ }))
 }
 
-test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mistyped image", async ({
+test("apply a Deployment and a Service, delete a Pod, then diagnose and fix a mistyped image @slow", async ({
   page,
   cluster,
 }) => {
@@ -85,7 +84,10 @@ const aliasBomb = [
   ..."bcdefghi".split("").map((letter, i) => `${letter}: &${letter} [${`*${"abcdefghi"[i]},`.repeat(9)}]`),
 ].join("\n")
 
-test("errors are reported at their line before and after applying, and the text is kept", async ({ page, cluster }) => {
+test("errors are reported at their line before and after applying, and the text is kept @slow", async ({
+  page,
+  cluster,
+}) => {
   await openEditor(page)
   const problem = page.getByTestId("problems").getByRole("listitem")
   for (const [text, line, message] of [
@@ -114,7 +116,7 @@ test("errors are reported at their line before and after applying, and the text 
   await expect(page.locator(".view-line", { hasText: "xy" })).toBeVisible()
 })
 
-test("on a phone, the plain text area marks errors and applies a manifest", async ({ page }) => {
+test("on a phone, the plain text area marks errors and applies a manifest @slow", async ({ page }) => {
   await page.setViewportSize(viewports.phone)
   const cluster = await EngineDriver.open(page)
   await openEditor(page)

@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
@@ -69,7 +68,7 @@ test("the palette offers faults in the sandbox, but not on a course's site @long
   await expect(await searchIn(await openCourse(page, "e2e/inputs/graded-drill"))).toBeHidden()
 })
 
-test("an assigned drill has no preview, and a run after its debrief is practice", async ({ page }) => {
+test("an assigned drill has no preview, and a run after its debrief is practice @slow", async ({ page }) => {
   const url = await openCourse(page, "e2e/inputs/graded-drill")
   const [note, item] = [page.getByTestId("attempt-note"), page.getByTestId("assignment-no-endpoints")]
   await item.click()
@@ -94,7 +93,10 @@ test("an assigned drill has no preview, and a run after its debrief is practice"
   await expect(page.getByRole("region", { name: "Details" })).toContainText("10 of 10 does not count")
 })
 
-test("a run is practice if another tab showed the answer while its question was open", async ({ page, context }) => {
+test("a run is practice if another tab showed the answer while its question was open @slow", async ({
+  page,
+  context,
+}) => {
   const url = await openCourse(page, "e2e/inputs/graded-drill")
   await page.getByTestId("assignment-no-endpoints").click()
   await page.getByTestId("play-scenario").click()
@@ -130,7 +132,7 @@ function courseWith(terms: string, scenario = drill): string {
   return directory
 }
 
-test("a new run asks before it replaces the points of the last attempt", async ({ page }) => {
+test("a new run asks before it replaces the points of the last attempt @slow", async ({ page }) => {
   await openCourse(page, courseWith("attempts: 2, counts: last"))
   await page.getByTestId("assignment-spaces").click()
   await page.getByTestId("play-scenario").click()
@@ -142,7 +144,7 @@ test("a new run asks before it replaces the points of the last attempt", async (
   await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
 })
 
-test("giving up while viewing the past keeps the points of the present", async ({ page }) => {
+test("giving up while viewing the past keeps the points of the present @slow", async ({ page }) => {
   await openCourse(page, courseWith("weight: 1", `${drill}  timeline: [{name: hello, at: 0s, do: {say: Hello}}]\n`))
   await page.getByTestId("assignment-spaces").click()
   await page.getByTestId("play-scenario").click()
@@ -154,7 +156,7 @@ test("giving up while viewing the past keeps the points of the present", async (
   await expect(page.getByTestId("attempt-note")).toContainText("It earned 2 of 4 points")
 })
 
-test("the course home tells a finished attempt from a rewind and from practice", async ({ page }) => {
+test("the course home tells a finished attempt from a rewind and from practice @slow", async ({ page }) => {
   await openCourse(page, courseWith("weight: 1", `${drill}  timeline: [{name: hello, at: 0s, do: {say: Hello}}]\n`))
   const row = page.getByTestId("assignment-spaces")
   await row.click()
@@ -181,7 +183,7 @@ test("the course home tells a finished attempt from a rewind and from practice",
   await expect(row).toContainText("2/4")
 })
 
-test("an exam asks too, and declining uses no attempt", async ({ page }) => {
+test("an exam asks too, and declining uses no attempt @slow", async ({ page }) => {
   await openCourse(page, courseWith("attempts: 2, counts: last", `${drill}  exam: {}\n`))
   await page.getByTestId("assignment-spaces").click()
   await page.getByRole("button", { name: "Start exam" }).click()
@@ -197,7 +199,10 @@ test("an exam asks too, and declining uses no attempt", async ({ page }) => {
   await expect(page.getByTestId("assignment-spaces")).toContainText(/1 attempt left.*4\/4/)
 })
 
-test("the end of an abandoned run shows no debrief until the next attempt has ended", async ({ page, context }) => {
+test("the end of an abandoned run shows no debrief until the next attempt has ended @slow", async ({
+  page,
+  context,
+}) => {
   const url = await openCourse(page, courseWith("weight: 1"))
   await page.getByTestId("assignment-spaces").click()
   await page.getByTestId("play-scenario").click()
@@ -215,7 +220,7 @@ test("the end of an abandoned run shows no debrief until the next attempt has en
   await expect(page.getByTestId("drill-debrief")).toContainText("Both were missing.")
 })
 
-test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook", async ({
+test("the debrief waits for the last attempt, a rewind earns nothing, and the points reach a gradebook @slow", async ({
   page,
 }) => {
   const directory = courseWith("attempts: 3")

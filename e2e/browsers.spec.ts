@@ -1,4 +1,3 @@
-// @slow
 import { execFileSync } from "node:child_process"
 import { chromium, expect, test, type Locator } from "@playwright/test"
 import { databaseActivities, leaveBusyDatabase } from "./support/busy-database.ts"
@@ -54,7 +53,7 @@ async function take(names: readonly Journey[], driver: Driver, changedFiles?: ty
 }
 
 for (const { name, needs, start } of otherBrowsers.filter((_, index) => isSampled(index, otherBrowsers.length)))
-  test(`${name} runs a Deployment, with the same history as Node (${needs})`, async ({ baseURL }) => {
+  test(`${name} runs a Deployment, with the same history as Node (${needs}) @slow`, async ({ baseURL }) => {
     test.slow()
     const link = await deployNginx(await start(), String(baseURL).replace("localhost", "127.0.0.1"))
     await expectSameHistory(
@@ -64,11 +63,11 @@ for (const { name, needs, start } of otherBrowsers.filter((_, index) => isSample
   })
 
 for (const { name, needs, start } of otherBrowsers)
-  test(`${name} takes the essay, two embeds, a lesson and an incident without a fallback (${needs})`, async () => {
+  test(`${name} takes the essay, two embeds, a lesson and an incident without a fallback (${needs}) @slow`, async () => {
     await take(["essay", "embeds", "sandbox", "lesson", "incident"], await start())
   })
 
-test("a page in WebKit's back/forward cache locks no database (needs WebKitWebDriver and Xvfb)", async () => {
+test("a page in WebKit's back/forward cache locks no database (needs WebKitWebDriver and Xvfb) @slow", async () => {
   test.slow()
   const driver = await startWebKitOrSkip()
   try {
@@ -92,7 +91,7 @@ async function gapBetween(first: Locator, second: Locator): Promise<number> {
   return Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width, a.y - b.y - b.height, b.y - a.y - a.height)
 }
 
-test("as in Safari 16.4, URLs and F6 work, and menus open where they belong", async ({ page }) => {
+test("as in Safari 16.4, URLs and F6 work, and menus open where they belong @slow", async ({ page }) => {
   const site = await serveWatchedSite(olderSafariFiles)
   try {
     const cluster = await EngineDriver.open(page, `${site.url}?sandbox`)
@@ -121,7 +120,7 @@ test("as in Safari 16.4, URLs and F6 work, and menus open where they belong", as
   }
 })
 
-test("the page boots and copies a link on plain HTTP", async ({ baseURL, launchOptions }) => {
+test("the page boots and copies a link on plain HTTP @slow", async ({ baseURL, launchOptions }) => {
   const origin = String(baseURL).replace("localhost", "classroom.test")
   const args = ["--host-resolver-rules=MAP classroom.test 127.0.0.1", "--no-proxy-server"]
   const browser = await chromium.launch({ ...launchOptions, args })
@@ -140,7 +139,7 @@ test("the page boots and copies a link on plain HTTP", async ({ baseURL, launchO
   }
 })
 
-test("an old browser is told which versions are supported", async ({ page }) => {
+test("an old browser is told which versions are supported @slow", async ({ page }) => {
   await page.addInitScript("delete Array.prototype.toSorted")
   for (const path of ["/", "/frame.html", "/experiment.html", "/sandboxed.html"]) {
     await page.goto(path)

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import type { Locator, Page } from "@playwright/test"
 import { skipSlowMotion } from "./support/engine-driver.ts"
@@ -26,7 +25,9 @@ async function scriptBadRelease(page: Page): Promise<void> {
   await field(page, "Within").fill("90")
 }
 
-test("forms, the timeline and the YAML edit one draft, which survives invalid text and a reload", async ({ page }) => {
+test("forms, the timeline and the YAML edit one draft, which survives invalid text and a reload @slow", async ({
+  page,
+}) => {
   await page.goto("./?page=builder")
   await scriptBadRelease(page)
   const commented = (await yaml(page).inputValue()).replace("at: 30s", "at: 30s # after the warm-up")
@@ -115,7 +116,7 @@ test("the manual's incident with commits passes the check @long", async ({ page 
   })
 })
 
-test("forms start a fault on a condition and aim it at the node of some Pods", async ({ page }) => {
+test("forms start a fault on a condition and aim it at the node of some Pods @slow", async ({ page }) => {
   await page.goto("./?page=builder")
   await scriptBadRelease(page)
   await button(page, "Add fault").click()

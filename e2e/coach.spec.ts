@@ -1,7 +1,9 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 
-test("the coach corrects a command, and leads from an ssh session back to the laptop", async ({ page, terminal }) => {
+test("the coach corrects a command, and leads from an ssh session back to the laptop @slow", async ({
+  page,
+  terminal,
+}) => {
   const note = page.getByTestId("coach-text")
   await terminal.run("kubectl get deployment coredns")
   await expect(note).toContainText("is in the namespace kube-system")

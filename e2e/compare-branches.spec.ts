@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { existsSync, globSync, readFileSync } from "node:fs"
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -83,7 +82,7 @@ test("the Cluster view names each fault without scrolling on a small laptop @lon
   await expect(page.locator('[data-from="services/default/web"][data-state="inactive"]')).toHaveCount(1)
 })
 
-test("every view has a text equivalent, works by keyboard and passes axe", async ({ page }) => {
+test("every view has a text equivalent, works by keyboard and passes axe @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page, "/?view=pod")
   await expect(view(page)).toHaveAttribute("data-view", "pod")
   await situations.sidecar(cluster)
@@ -143,7 +142,7 @@ test("a view can be exported, presented, compared with another branch and shared
   await expect(view(page)).toHaveAttribute("data-view", "application")
 })
 
-test("above 200 Pods the Cluster view draws Pods on a canvas and summarises workloads", async ({ page }) => {
+test("above 200 Pods the Cluster view draws Pods on a canvas and summarises workloads @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await cluster.apply(deployment("web", 205, "", "schedulerName: none"), 20)
   await expect(page.getByTestId("pods")).toBeVisible()
@@ -153,7 +152,7 @@ test("above 200 Pods the Cluster view draws Pods on a canvas and summarises work
   await expect(diagramItem(page, "node-2")).toBeFocused()
 })
 
-test("cards stay in place, and the user can pan, zoom and choose what they show", async ({ page }) => {
+test("cards stay in place, and the user can pan, zoom and choose what they show @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await cluster.drawOnlyResults()
   await cluster.apply(deployment("web", 3) + service("web"))
@@ -215,7 +214,7 @@ test("of many Services only the one in focus has wires, and a Pod's name can be 
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toMatch(/^web-\w+-\w{5}$/)
 })
 
-test("on a phone a new Service comes into view", async ({ page }) => {
+test("on a phone a new Service comes into view @slow", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   const cluster = await EngineDriver.open(page)
   await cluster.apply(deployment("web", 9) + deployment("cart", 9))

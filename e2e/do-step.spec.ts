@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import type { LessonRecord, Progress } from "../src/teaching/lessons/progress.ts"
 import { reachInStep, skipStep } from "./support/course.ts"
@@ -14,7 +13,7 @@ async function expectDoneForLearner(page: Page): Promise<void> {
   await expect(page.getByTestId("outcome")).toHaveText("Task done for you", { timeout: timeout(60) })
 }
 
-test("a step is done for the learner after a mistake and a reload, and earns nothing", async ({ page }) => {
+test("a step is done for the learner after a mistake and a reload, and earns nothing @slow", async ({ page }) => {
   await page.goto("./?lesson=kubectl")
   await skipStep(page)
   await reachInStep(page.getByTestId("standing"))
@@ -44,7 +43,7 @@ test("a step is done for the learner after a mistake and a reload, and earns not
   expect(record?.earned).toEqual({})
 })
 
-test("a command that was stopped before it ran does not stay at the prompt", async ({ page }) => {
+test("a command that was stopped before it ran does not stay at the prompt @slow", async ({ page }) => {
   await page.goto("./?lesson=services")
   await expect(page.getByTestId("standing")).toBeVisible()
   await skipStep(page)

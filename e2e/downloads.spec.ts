@@ -1,4 +1,3 @@
-// @slow
 // What the page downloads, and when.
 import { globSync, readdirSync, readFileSync } from "node:fs"
 import type { Page } from "@playwright/test"
@@ -15,7 +14,7 @@ function recordRequests(page: Page): readonly string[] {
   return urls
 }
 
-test.describe("a first visit", () => {
+test.describe("a first visit @slow", () => {
   test.use({ storageState: { cookies: [], origins: [] } })
 
   test("needs at most 40 requests, and none for rarely used code", async ({ page }) => {
@@ -37,7 +36,7 @@ test.describe("a first visit", () => {
   })
 })
 
-test("the OpenAPI schemas are downloaded when a command first needs them", async ({ page }) => {
+test("the OpenAPI schemas are downloaded when a command first needs them @slow", async ({ page }) => {
   const urls = recordRequests(page)
   const downloads = (): number => urls.filter((url) => url.includes("openapi-schemas")).length
   const terminal = await new Terminal(page, await EngineDriver.open(page)).open()
@@ -48,7 +47,7 @@ test("the OpenAPI schemas are downloaded when a command first needs them", async
   expect(downloads()).toBe(1)
 })
 
-test("everyday commands run although no part of the engine can be downloaded", async ({ page }) => {
+test("everyday commands run although no part of the engine can be downloaded @slow", async ({ page }) => {
   await page.context().route("**/engine-part-*", (route) => route.abort())
   const terminal = await new Terminal(page, await EngineDriver.open(page)).open()
   await terminal.run("kubectl create deployment web --image=nginx -o yaml --dry-run=client | kubectl apply -f -")
@@ -58,7 +57,7 @@ test("everyday commands run although no part of the engine can be downloaded", a
   await expect(page.getByTestId("failure")).toBeHidden()
 })
 
-test("the code of optional tools and add-ons is not in the engine's own file", () => {
+test("the code of optional tools and add-ons is not in the engine's own file @slow", () => {
   const engine = readFileSync(globSync("e2e/output/site/assets/engine.worker-*.js").join())
   for (const text of [
     "Automatic merge failed",
@@ -74,7 +73,7 @@ test("the code of optional tools and add-ons is not in the engine's own file", (
   }
 })
 
-test("a part of the engine that cannot be downloaded is reported, and the command runs after a retry", async ({
+test("a part of the engine that cannot be downloaded is reported, and the command runs after a retry @slow", async ({
   page,
 }) => {
   const cluster = await EngineDriver.open(page)
@@ -116,7 +115,7 @@ test("an incident that lacks a download says only that @long", async ({ page, co
   await expect(page.getByTestId("scenario-pane")).not.toContainText("Starting")
 })
 
-test("without a service worker, commands still run after the connection is lost", async ({ page, context }) => {
+test("without a service worker, commands still run after the connection is lost @slow", async ({ page, context }) => {
   await page.addInitScript(() => Reflect.deleteProperty(Navigator.prototype, "serviceWorker"))
   const missing = new Set(readdirSync("e2e/output/site/assets").filter((name) => name.startsWith("engine-part")))
   context.on("requestfinished", (request) => {

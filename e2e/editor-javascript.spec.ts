@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 
 test("the editor marks a program's syntax error, and only running it loads the interpreter @long", async ({

@@ -1,4 +1,3 @@
-// @slow
 // The plain editor is used while Monaco downloads.
 import { expect, test, type Page } from "@playwright/test"
 import { expectDraft, monaco } from "./support/editor.ts"
@@ -26,7 +25,7 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key)
 }
 
-test("a paste replaces the text that was selected before Monaco loaded", async ({ page, context }) => {
+test("a paste replaces the text that was selected before Monaco loaded @slow", async ({ page, context }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"])
   const load = await openSlowly(page)
   await page.evaluate(() => navigator.clipboard.writeText("kind: Mine"))
@@ -36,7 +35,7 @@ test("a paste replaces the text that was selected before Monaco loaded", async (
   await expectDraft(page, "kind: Mine")
 })
 
-test("typed text and a backward selection carry over to Monaco", async ({ page }) => {
+test("typed text and a backward selection carry over to Monaco @slow", async ({ page }) => {
   const load = await openSlowly(page)
   await press(page, "ControlOrMeta+a")
   await page.keyboard.type("# one\n# 12345")
@@ -46,7 +45,7 @@ test("typed text and a backward selection carry over to Monaco", async ({ page }
   await expectDraft(page, "# one\n# 105")
 })
 
-test("Monaco takes no focus that has left the editor", async ({ page }) => {
+test("Monaco takes no focus that has left the editor @slow", async ({ page }) => {
   const load = await openSlowly(page)
   await page.getByTestId("apply").focus()
   await load()

@@ -1,4 +1,3 @@
-// @slow
 import { expectDraft, loadExample, monaco, openEditor, pasteText, savedDraft } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"
@@ -6,7 +5,7 @@ import { dismiss, press, typeText } from "./support/keyboard.ts"
 import { clickControl, expectAccessible, holdRequests, showTool } from "./support/page.ts"
 import { colorSchemes, sample } from "./support/sample.ts"
 
-test("a text area works before Monaco has loaded, and Monaco keeps its text and cursor", async ({ page }) => {
+test("a text area works before Monaco has loaded, and Monaco keeps its text and cursor @slow", async ({ page }) => {
   const releaseMonaco = await holdRequests(page, "**/monaco-editor-*.js")
   await EngineDriver.open(page)
   const field = page.getByTestId("editor-field")
@@ -21,7 +20,7 @@ test("a text area works before Monaco has loaded, and Monaco keeps its text and 
   await expectDraft(page, "kind: Pod\nmetadata:\n    name: web")
 })
 
-test.describe("Monaco", () => {
+test.describe("Monaco @slow", () => {
   const cluster = shareCluster()
   test.beforeEach(() => openEditor(cluster().page))
 
@@ -79,7 +78,7 @@ test.describe("Monaco", () => {
   })
 })
 
-test("the editor accepts a custom kind once its definition exists", async ({ page, cluster }) => {
+test("the editor accepts a custom kind once its definition exists @slow", async ({ page, cluster }) => {
   await openEditor(page)
   await pasteText(page, "{apiVersion: example.com/v1, kind: Widget, metadata: {name: a}}")
   const problem = page.getByTestId("problems").getByText(/no matches for kind/)
@@ -116,7 +115,7 @@ test("the draft survives closing the editor and a reload, and can be restored af
 })
 
 for (const colorScheme of sample(colorSchemes))
-  test(`the editor, object list and terminal are accessible: ${colorScheme}`, async ({ page }) => {
+  test(`the editor, object list and terminal are accessible: ${colorScheme} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await EngineDriver.open(page)
     await openEditor(page)

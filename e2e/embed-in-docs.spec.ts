@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
 import { skipSlowMotion } from "./support/engine-driver.ts"
@@ -72,7 +71,7 @@ test("a looping embed shows only the diagram, starts over at the end, and can be
   server.close()
 })
 
-test("Run buttons read highlighted code without its line numbers", async ({ page, baseURL }) => {
+test("Run buttons read highlighted code without its line numbers @slow", async ({ page, baseURL }) => {
   const lines = manifest.split("\n").map((line, index) => `<span><span class="ln">${index}</span>${line}<br></span>`)
   const server = await openDocumentation(
     page,

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "@playwright/test"
 import { examplesIn } from "../src/dev/testing/guide.ts"
@@ -11,7 +10,7 @@ import { readPage } from "../src/tooling/manual/sources.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
-test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed", async ({
+test("a page on another origin with a strict CSP embeds and controls two clusters, one of them sandboxed @slow", async ({
   page,
   baseURL,
 }) => {
@@ -58,7 +57,7 @@ test("a page on another origin with a strict CSP embeds and controls two cluster
   server.close()
 })
 
-test("an embed whose engine fails to load says so, and restarts from its button or from reset()", async ({
+test("an embed whose engine fails to load says so, and restarts from its button or from reset() @slow", async ({
   page,
   baseURL,
 }) => {
@@ -103,7 +102,7 @@ test("a page that cannot load embed-page.js keeps its cluster @long", async ({ p
   server.close()
 })
 
-test("an embed whose frame does not respond times out", async ({ page, baseURL }) => {
+test("an embed whose frame does not respond times out @slow", async ({ page, baseURL }) => {
   await page.clock.install()
   await page.route(/frame\.html/, (route) => route.abort())
   const server = await openDocumentation(
@@ -130,7 +129,7 @@ test("a sandboxed embed, which cannot open links, shows their URL @long", async 
   server.close()
 })
 
-test("the embedding guide's example page reveals its next section when the exercise is passed", async ({
+test("the embedding guide's example page reveals its next section when the exercise is passed @slow", async ({
   page,
   baseURL,
 }) => {
@@ -178,7 +177,7 @@ test.describe("offline", () => {
   })
 })
 
-test("an embed whose manifest is missing fires its failed event", async ({ page, baseURL }) => {
+test("an embed whose manifest is missing fires its failed event @slow", async ({ page, baseURL }) => {
   const server = await openDocumentation(
     page,
     baseURL ?? "",
@@ -193,7 +192,10 @@ test("an embed whose manifest is missing fires its failed event", async ({ page,
 
 const figureInput = (name: string): string => readFileSync(`e2e/inputs/figure/${name}`, "utf8")
 
-test("a figure runs a scenario without goals, and Reset restores its form controls", async ({ page, baseURL }) => {
+test("a figure runs a scenario without goals, and Reset restores its form controls @slow", async ({
+  page,
+  baseURL,
+}) => {
   const body = `<script src="${baseURL}/embed.js"></script>
     <orrery-cluster bare load="eager" scenario="outage.yaml">
       <input type="range" min="1" max="6" value="3"><input type="checkbox" checked>
@@ -219,7 +221,7 @@ test("a figure runs a scenario without goals, and Reset restores its form contro
 })
 
 for (const layout of ["bare", 'panes="none"'])
-  test(`an embed with ${layout} lists the errors of an invalid scenario`, async ({ page, baseURL }) => {
+  test(`an embed with ${layout} lists the errors of an invalid scenario @slow`, async ({ page, baseURL }) => {
     const body = `<script src="${baseURL}/embed.js"></script><orrery-cluster ${layout} load="eager" scenario="outage.yaml"></orrery-cluster>`
     const scenario = figureInput("no-goal.yaml").replace("rps: 5", "rps: many")
     const server = await openDocumentation(page, baseURL ?? "", body, "", { scenario })

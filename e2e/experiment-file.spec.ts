@@ -1,4 +1,3 @@
-// @slow
 import { execFileSync } from "node:child_process"
 import { copyFileSync, readFileSync, writeFileSync } from "node:fs"
 import { pathToFileURL } from "node:url"
@@ -9,7 +8,7 @@ const title = "Größe </script></title><!-- <b>&amp; $&"
 
 test.use({ viewport: { width: 375, height: 700 } })
 
-test("a figure in one file works from a disk, and keeps its values in the URL", async ({ page }, info) => {
+test("a figure in one file works from a disk, and keeps its values in the URL @slow", async ({ page }, info) => {
   const [source, out] = [info.outputPath("period.yaml"), info.outputPath("figure.html")]
   const text = readFileSync("public/rollout/period.yaml", "utf8")
   writeFileSync(

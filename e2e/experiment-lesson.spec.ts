@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
@@ -21,7 +20,7 @@ async function openLesson(page: Page): Promise<void> {
   await expectRun(page)
 }
 
-test("meeting an experiment's goals passes the step, and a reload keeps the values", async ({ page }) => {
+test("meeting an experiment's goals passes the step, and a reload keeps the values @slow", async ({ page }) => {
   await openLesson(page)
   const slider = page.getByRole("slider", { name: "Replicas" })
   await slider.fill("2")
@@ -47,7 +46,7 @@ test("meeting an experiment's goals passes the step, and a reload keeps the valu
   await expect(slider).toHaveValue("4")
 })
 
-test("on a phone, the experiment is the step's surface", async ({ page }) => {
+test("on a phone, the experiment is the step's surface @slow", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 780 })
   await openLesson(page)
   await expect(page.getByRole("slider", { name: "Replicas" })).toBeInViewport()
@@ -69,7 +68,7 @@ test("the editor's example takes the stage, and fits it @long", async ({ page })
   await expect(page.getByTestId("terminal")).toBeVisible()
 })
 
-test("a file with an experiment opens as a figure", async ({ page }) => {
+test("a file with an experiment opens as a figure @slow", async ({ page }) => {
   await page.goto("/?page=course")
   await page.getByTestId("scenario-file").setInputFiles("lessons/50-probes/period.yaml")
   await expectRun(page)

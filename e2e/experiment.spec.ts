@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
 import { dataScript } from "../src/tooling/site/data-script.ts"
@@ -39,7 +38,7 @@ async function openFigure(page: Page, html: string, files: Readonly<Record<strin
   return page.locator("orrery-cluster").first().frameLocator("iframe")
 }
 
-test("a reader of the guide's figure shortens the period, and needs the engine only to open that run", async ({
+test("a reader of the guide's figure shortens the period, and needs the engine only to open that run @slow", async ({
   page,
   context,
 }) => {
@@ -75,7 +74,9 @@ test("a reader of the guide's figure shortens the period, and needs the engine o
 })
 
 for (const width of [375, 1366])
-  test(`at ${width} pixels, the essay's figures load ahead, keep their height and need no engine`, async ({ page }) => {
+  test(`at ${width} pixels, the essay's figures load ahead, keep their height and need no engine @slow`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height: 700 })
     const seen = watch(page)
     await page.goto("/rollout/")
@@ -97,14 +98,14 @@ for (const width of [375, 1366])
     expect(seen).toEqual({ warnings: [], heavy: [] })
   })
 
-test("the goals of the essay's last figure can be met", async ({ page }) => {
+test("the goals of the essay's last figure can be met @slow", async ({ page }) => {
   const figure = await openFigure(page, embed().replaceAll("period", "release"))
   for (const [name, value] of Object.entries({ maxSurge: "3", maxUnavailable: "0", "preStop sleep": "3" }))
     await figure.getByRole("slider", { name }).fill(value)
   await expect(figure.locator('[data-met="true"]')).toHaveCount(2)
 })
 
-test("only with persist, a reload keeps the chosen values until reset()", async ({ page }) => {
+test("only with persist, a reload keeps the chosen values until reset() @slow", async ({ page }) => {
   const plain = await openFigure(page, embed() + embed("persist"))
   const element = page.locator("[persist]")
   const kept = element.frameLocator("iframe")
@@ -125,7 +126,7 @@ for (const [name, attributes] of Object.entries({
   "of an inline experiment": `experiment="${essayFile("period.yaml").replaceAll('"', "&quot;")}" preview="period.json"`,
   "in a sandboxed frame": 'experiment="period.yaml" preview="period.json" sandbox',
 }))
-  test(`a preview ${name} is used`, async ({ page }) => {
+  test(`a preview ${name} is used @slow`, async ({ page }) => {
     const seen = watch(page)
     const figure = await openFigure(page, `<orrery-cluster ${attributes}></orrery-cluster>`, {
       "source/period.yaml": essayFile("period.yaml"),
@@ -135,7 +136,7 @@ for (const [name, attributes] of Object.entries({
     expect(seen).toEqual({ warnings: [], heavy: [] })
   })
 
-test("the choice 1.30 keeps its digits on its button, and in its run", async ({ page }) => {
+test("the choice 1.30 keeps its digits on its button, and in its run @slow", async ({ page }) => {
   const files = ["tag.yaml", "tag-app.yaml"].map((name) => [
     name,
     readFileSync(`e2e/inputs/experiments/${name}`, "utf8"),
@@ -149,7 +150,7 @@ test("the choice 1.30 keeps its digits on its button, and in its run", async ({ 
   await expect(figure.getByTestId("finding")).toContainText("nginx:1.30")
 })
 
-test("a figure follows lang and theme", async ({ page }) => {
+test("a figure follows lang and theme @slow", async ({ page }) => {
   await page.route("**/experiment.html", async (route) => {
     const html = await (await route.fetch()).text()
     await route.fulfill({
@@ -165,7 +166,7 @@ test("a figure follows lang and theme", async ({ page }) => {
   await expect(figure.locator("html")).toHaveCSS("color-scheme", "dark")
 })
 
-test("a preview of another text is ignored", async ({ page }) => {
+test("a preview of another text is ignored @slow", async ({ page }) => {
   const { warnings } = watch(page)
   const figure = await openFigure(page, embed(), {
     "period.yaml": essayFile("period.yaml").replace("value: 10", "value: 5"),
@@ -182,7 +183,7 @@ for (const [name, files, warning] of [
   ["another manifest", { "period-app.yaml": `${essayFile("period-app.yaml")}# edited` }, "period-app.yaml has changed"],
   ["0.4.0", Object.fromEntries(released), "from an earlier version"],
 ] as const)
-  test(`a preview of ${name} is shown until the engine replaces it`, async ({ page }) => {
+  test(`a preview of ${name} is shown until the engine replaces it @slow`, async ({ page }) => {
     const { warnings } = watch(page)
     const release = await holdRequests(page, /engine\.worker/)
     const figure = await openFigure(page, embed(), files)
@@ -193,7 +194,7 @@ for (const [name, files, warning] of [
     expect(warnings.join()).toContain(warning)
   })
 
-test("the figures of a page share one engine for a value that their preview lacks", async ({ page }) => {
+test("the figures of a page share one engine for a value that their preview lacks @slow", async ({ page }) => {
   const preview = readPreview(essayFile("period.json"))
   if (!preview) throw new Error("period.json is not a preview")
   const missing = preview.runs.find(({ values }) => values["period"] === 2)

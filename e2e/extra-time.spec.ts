@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { readCourse } from "../src/cli/site/course.ts"
 import { builtinLessons } from "../src/cli/lesson-folders.ts"
@@ -16,7 +15,7 @@ spec:
   tasks: [{name: a, title: A task, text: Do nothing., checks: [{text: Done, expect: "true"}]}]
 `
 
-test("an instructor's link gives extra time, which lasts and reaches the sheet", async ({ page, context }) => {
+test("an instructor's link gives extra time, which lasts and reaches the sheet @slow", async ({ page, context }) => {
   await context.route(
     ({ pathname }) => pathname === "/short.yaml",
     (route) => route.fulfill({ body: exam }),
@@ -53,7 +52,7 @@ test("an instructor's link gives extra time, which lasts and reaches the sheet",
   await expect(page.getByRole("row", { name: /a.result.json/ })).toContainText(/1\/1.*Extra time ×1\.5.*OK/)
 })
 
-test("the quiz has the student's extra time, or no limit", async ({ page }) => {
+test("the quiz has the student's extra time, or no limit @slow", async ({ page }) => {
   await page.goto("/?quiz=kcna&extra-time=2")
   const quiz = page.getByTestId("quiz")
   await expect(quiz).toContainText("60 questions in 180 minutes")
@@ -73,7 +72,7 @@ test("the quiz has the student's extra time, or no limit", async ({ page }) => {
   await expect(quiz).toContainText("Question 2 of 60Untimed")
 })
 
-test("a SCORM package can be built with extra time", async ({ page }) => {
+test("a SCORM package can be built with extra time @slow", async ({ page }) => {
   const frame = await openPackage(page, readCourse(builtinLessons), "no-endpoints", 2)
   await expect(frame.getByTestId("time-factor")).toHaveText("Extra time ×2")
   await expect(frame.getByTestId("standing")).toContainText(/29 minutes/)

@@ -1,8 +1,9 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { chooseAction, expectAccessible } from "./support/page.ts"
 
-test("an incident's graph tells its shape, has a table, and is read and rewound by keyboard", async ({ page }) => {
+test("an incident's graph tells its shape, has a table, and is read and rewound by keyboard @slow", async ({
+  page,
+}) => {
   await page.goto("/?scenario=incident-b2-48213")
   const graph = page.getByRole("slider", { name: "Errors" })
   await expect(graph).toHaveAccessibleDescription(
@@ -34,7 +35,7 @@ test("an incident's graph tells its shape, has a table, and is read and rewound 
   await expect(page.getByTestId("releases").getByText("A", { exact: true })).toHaveCSS("forced-color-adjust", "none")
 })
 
-test("an experiment announces its outcome, and its history is read by keyboard", async ({ page }) => {
+test("an experiment announces its outcome, and its history is read by keyboard @slow", async ({ page }) => {
   await page.goto("/?page=course")
   await page.getByTestId("scenario-file").setInputFiles("lessons/50-probes/period.yaml")
   const run = page.getByTestId("experiment")
@@ -59,7 +60,10 @@ test("an experiment announces its outcome, and its history is read by keyboard",
   await expect(run.locator(".history-edge[data-look=ready]")).toHaveCount(0)
 })
 
-test("in the History view, Enter rewinds, plus zooms in, and Enter on a mark asks why", async ({ page, cluster }) => {
+test("in the History view, Enter rewinds, plus zooms in, and Enter on a mark asks why @slow", async ({
+  page,
+  cluster,
+}) => {
   await chooseAction(page, "node-2", "host/crash")
   await cluster.advance(70)
   await page.getByTestId("view-history").click()

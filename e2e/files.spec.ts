@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"
@@ -8,7 +7,7 @@ import { Terminal } from "./support/terminal.ts"
 
 const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
 
-test("the editor and the terminal share files", async ({ page, cluster }) => {
+test("the editor and the terminal share files @slow", async ({ page, cluster }) => {
   const editor = monaco(page)
   await openEditor(page)
   const chooser = page.waitForEvent("filechooser")

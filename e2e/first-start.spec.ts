@@ -1,4 +1,3 @@
-// @slow
 // The site while `npm start` is still building it.
 import { createServer } from "node:http"
 import { expect, test } from "@playwright/test"
@@ -6,7 +5,9 @@ import { GrowingSite } from "../src/cli/site/growing-site.ts"
 import { listen } from "../src/cli/site/listen.ts"
 import { readSite, withOpeningIndex } from "../src/tooling/site/files.ts"
 
-test("the first lesson works before the rest is built, and the manual opens when it is ready", async ({ page }) => {
+test("the first lesson works before the rest is built, and the manual opens when it is ready @slow", async ({
+  page,
+}) => {
   const whole = readSite("e2e/output/site")
   const first = new Map([...whole].filter(([path]) => /^(assets\/|course\/|browser-check)/.test(path)))
     .set("index.html", Buffer.from(withOpeningIndex(String(whole.get("index.html")), {})))

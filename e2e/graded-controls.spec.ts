@@ -1,4 +1,3 @@
-// @slow
 // Presses every control that a student has in graded work, shortly before its time limit.
 import { expect, test, type Page } from "@playwright/test"
 import { previewSite } from "../src/cli/site/preview.ts"
@@ -185,7 +184,7 @@ const landmarks = [
   "button Request trace",
 ]
 
-test("no control of a graded drill shows its cause, or ends it without asking", async ({ page }) => {
+test("no control of a graded drill shows its cause, or ends it without asking @slow", async ({ page }) => {
   await openAssignment(page, "no-endpoints")
   await page.getByTestId("play-scenario").click()
   const { pressed, asked } = await pressAll(page, "tier=", '"tier"')

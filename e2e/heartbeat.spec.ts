@@ -1,4 +1,3 @@
-// @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { dismiss, expectFocusIn, flushFocusChanges, press, pressShortcut } from "./support/keyboard.ts"
@@ -16,7 +15,7 @@ import {
 
 const readyAndRunning = /Node status: Ready\. The machine is running\.$/
 
-test("a frozen machine's Node turns Unknown and is tainted, and is Ready again after it resumes", async ({
+test("a frozen machine's Node turns Unknown and is tainted, and is Ready again after it resumes @slow", async ({
   page,
   cluster,
 }) => {
@@ -95,7 +94,7 @@ test("a control plane component can be stopped and started @long", async ({ page
   await expect(manager).toHaveAccessibleName(/running/)
 })
 
-test("a right click on another item replaces the open menu", async ({ page }) => {
+test("a right click on another item replaces the open menu @slow", async ({ page }) => {
   await openMockEngine(page)
   await diagramItem(page, "node-1").click({ button: "right" })
   await expectFocusIn(page.getByRole("menu", { name: "Actions for node-1" }))
@@ -141,7 +140,7 @@ test("the timeline pauses, steps by single events, speeds up and slows down @lon
   await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(slowedAt)
 })
 
-test("a machine can be crashed, inspected and restarted by keyboard", async ({ page }) => {
+test("a machine can be crashed, inspected and restarted by keyboard @slow", async ({ page }) => {
   await EngineDriver.open(page)
   const node = diagramItem(page, "node-2")
   await pressShortcut(page, "d")

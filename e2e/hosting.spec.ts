@@ -1,4 +1,3 @@
-// @slow
 // What docs/teaching/hosting.md promises, against servers that behave like common static hosts.
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"
@@ -51,7 +50,7 @@ const sourcesOf = (policy: string): readonly string[] =>
     return sources.filter((source) => source !== "'none'").map((source) => `${name} ${source}`)
   })
 
-test("the documented policy allows exactly what the pages of the build allow themselves", () => {
+test("the documented policy allows exactly what the pages of the build allow themselves @slow", () => {
   const allowed = [...readSite("e2e/output/site")]
     .filter(([path]) => path.endsWith(".html") && !path.startsWith("e2e/"))
     .flatMap(([, html]) => sourcesOf(/"Content-Security-Policy"\s+content="(.*?)"/.exec(String(html))?.[1] ?? ""))
@@ -106,7 +105,7 @@ test.describe("a blocked embed-page.js", () => {
     await page.goto(await servePage(policy, body, { "page.js": script }))
   }
 
-  test("fires failed", async ({ page, baseURL }) => {
+  test("fires failed @slow", async ({ page, baseURL }) => {
     for (const [policy, attributes] of [
       [`script-src 'self' ${baseURL}/embed.js`, "run dock"],
       ["require-trusted-types-for 'script'; trusted-types other", "files=web.yaml"],

@@ -1,4 +1,3 @@
-// @slow
 // What the page does while nobody uses it. The tests count work per simulated second, so a slow machine does less.
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
@@ -76,7 +75,7 @@ test("a waiting lesson draws a few frames a second, and stops its clock in a hid
   await expect.poll(() => page.evaluate(() => work.now)).toBeGreaterThan(hiddenAt + 1)
 })
 
-test("the clock stops while the course home covers the cluster", async ({ page, baseURL }) => {
+test("the clock stops while the course home covers the cluster @slow", async ({ page, baseURL }) => {
   await page.context().setStorageState(returningVisitor(baseURL ?? ""))
   await page.addInitScript(countWork)
   await page.goto("/")
@@ -98,7 +97,7 @@ test("the clock stops behind a drill's start page @long", async ({ page }) => {
   expect((await workAt(page, 0)).now).toBeLessThan(62)
 })
 
-test("an idle sandbox draws about one frame a second, with etcd's revision", async ({ page, baseURL }) => {
+test("an idle sandbox draws about one frame a second, with etcd's revision @slow", async ({ page, baseURL }) => {
   await page.context().setStorageState(returningVisitor(baseURL ?? ""))
   await page.setViewportSize({ width: 1920, height: 1080 })
   await page.addInitScript(countWork)

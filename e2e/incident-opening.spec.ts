@@ -1,4 +1,3 @@
-// @slow
 import type { Locator, Page } from "@playwright/test"
 import type { WorkerRequest } from "../src/worker/protocol/protocol.ts"
 import { expect, test } from "./support/fixtures.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { loadCatalogue } from "../src/cli/incident/catalogue.ts"
 import { scenarioNameOf, type Level } from "../src/teaching/practice/incidents/code.ts"
 import type { Incident } from "../src/teaching/practice/incidents/incident.ts"
@@ -20,7 +19,7 @@ function findIncident(edition: number, level: Level, cause: string): Incident & 
   throw new Error(`no incident has the cause ${cause}`)
 }
 
-test("the learner reads the alert and the graphs, rolls back, reverts the commit and gets a post-mortem", async ({
+test("the learner reads the alert and the graphs, rolls back, reverts the commit and gets a post-mortem @slow", async ({
   page,
 }) => {
   test.slow()

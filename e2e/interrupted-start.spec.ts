@@ -1,4 +1,3 @@
-// @slow
 // `src/ui/app/entry/interrupted-start.test.ts` tries every wait. These tests interrupt the real engine at two of them.
 import { expect, test, type Page } from "@playwright/test"
 import { previewSite } from "../src/cli/site/preview.ts"
@@ -56,7 +55,7 @@ async function expectExamToCount(page: Page): Promise<void> {
   await expect(page.getByTestId("attempt-note")).toContainText("Attempt 1 of 1: counts")
 }
 
-test("an exam that is reloaded before it is saved has used no attempt", async ({ page }) => {
+test("an exam that is reloaded before it is saved has used no attempt @slow", async ({ page }) => {
   await startUntil(page, "midterm", "before the save")
   await page.reload()
   await expect(page.getByTestId("attempt-note")).toContainText("Attempt 1 of 1: counts")
@@ -64,14 +63,14 @@ test("an exam that is reloaded before it is saved has used no attempt", async ({
   await expectExamToCount(page)
 })
 
-test("an exam that is reloaded during its setup continues", async ({ page }) => {
+test("an exam that is reloaded during its setup continues @slow", async ({ page }) => {
   await startUntil(page, "midterm", "in the setup")
   await page.reload()
   await expectExamToCount(page)
 })
 
 for (const wait of ["before the save", "in the setup"] as const)
-  test(`a damaged link ${wait} is refused, and the drill starts`, async ({ page }) => {
+  test(`a damaged link ${wait} is refused, and the drill starts @slow`, async ({ page }) => {
     await startUntil(page, "no-names", wait)
     await page.evaluate(() => void (location.hash = "orrery2.AAAAbroken"))
     await expect(page.getByText("the link is damaged or incomplete")).toBeVisible()
@@ -82,7 +81,7 @@ for (const wait of ["before the save", "in the setup"] as const)
     expect(page.url()).not.toContain("#")
   })
 
-test("an attempt that 0.5.0 counted and did not save is flagged on the sheet, and can still be taken", async ({
+test("an attempt that 0.5.0 counted and did not save is flagged on the sheet, and can still be taken @slow", async ({
   page,
 }) => {
   const url = await openCourse(page)

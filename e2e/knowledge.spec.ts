@@ -1,8 +1,7 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { clickControl, savePicture, showTool } from "./support/page.ts"
 
-test("the page can show only what commands have shown, and reveals more on request", async ({
+test("the page can show only what commands have shown, and reveals more on request @slow", async ({
   page,
   cluster,
   terminal,

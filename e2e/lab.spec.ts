@@ -1,11 +1,10 @@
-// @slow
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
 
 const folder = join(import.meta.dirname, "inputs/authoring")
 
 // A lesson controls the clock itself, so this test plays on the wall clock.
-test("a Killercoda lab opens from its URL, says why a check fails, and is completed after a reload", async ({
+test("a Killercoda lab opens from its URL, says why a check fails, and is completed after a reload @slow", async ({
   page,
 }) => {
   test.slow()

@@ -1,4 +1,3 @@
-// @slow
 import { Announcements } from "./support/announcements.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
@@ -20,7 +19,7 @@ import { sampleDisplays } from "./support/sample.ts"
 const displays = [...sampleDisplays(1, ["desktop"]), ...sampleDisplays(2, ["embed", "phone"])]
 
 for (const { name, size, viewport, colorScheme } of displays)
-  test(`the page fits the viewport and is accessible: ${name}`, async ({ page }) => {
+  test(`the page fits the viewport and is accessible: ${name} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     const cluster = await EngineDriver.open(page)
@@ -44,7 +43,7 @@ for (const { name, size, viewport, colorScheme } of displays)
     await expectAccessible(page)
   })
 
-test("the theme survives a reload, and corrupt settings are ignored", async ({ page }) => {
+test("the theme survives a reload, and corrupt settings are ignored @slow", async ({ page }) => {
   await openMockEngine(page)
   await clickControl(page, "theme-dark")
   await page.reload()
@@ -96,7 +95,7 @@ test("actions are captioned with reduced motion, and announced to screen readers
   await announcements.expect(/You froze the machine node-1\./)
 })
 
-test.describe("on a phone, a step has room to be read", () => {
+test.describe("on a phone, a step has room to be read @slow", () => {
   test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true })
 
   test("above ten rows of the terminal", async ({ page }) => {

@@ -1,4 +1,3 @@
-// @slow
 import { readFile } from "node:fs/promises"
 import type { Page } from "@playwright/test"
 import { strFromU8, unzipSync } from "fflate"
@@ -34,7 +33,7 @@ async function downloaded(page: Page, start: () => Promise<void>): Promise<Buffe
   return readFile(await download.path())
 }
 
-test("a clicker steps through the moments, each with its commands", async ({ page, cluster }) => {
+test("a clicker steps through the moments, each with its commands @slow", async ({ page, cluster }) => {
   await addMoment(page, "Before")
   await cluster.run("kubectl create namespace shop", 1)
   await addMoment(page, "After")

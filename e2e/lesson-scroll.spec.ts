@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { clickInStep, skipStep } from "./support/course.ts"
 import { clickControl } from "./support/page.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { reachInStep, skipStep } from "./support/course.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -13,7 +12,7 @@ import {
 import { viewports } from "./support/sample.ts"
 import { Terminal } from "./support/terminal.ts"
 
-test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL", async ({
+test("a lesson by keyboard: open it, predict, run, read the measured explanation, and resume it by URL @slow", async ({
   page,
 }) => {
   await EngineDriver.open(page)
@@ -53,7 +52,7 @@ test("a lesson by keyboard: open it, predict, run, read the measured explanation
   await expect(await reachInStep(page.getByTestId("guess"))).toBeEnabled()
 })
 
-test("a timed goal shows no failure on arrival, counts down to its fault, and pauses while the learner edits", async ({
+test("a timed goal shows no failure on arrival, counts down to its fault, and pauses while the learner edits @slow", async ({
   page,
 }) => {
   await page.goto("/?lesson=silent-node")
@@ -73,7 +72,7 @@ test("a timed goal shows no failure on arrival, counts down to its fault, and pa
   await expect(page.getByTestId("play")).toHaveAccessibleName("Pause")
 })
 
-test("a solved step keeps its picture until Continue, and then stays above the next task", async ({ page }) => {
+test("a solved step keeps its picture until Continue, and then stays above the next task @slow", async ({ page }) => {
   await page.goto("/?lesson=services")
   await page.getByTestId("apply").click()
   await page.getByTestId("continue").click()
@@ -120,7 +119,7 @@ test("a run whose event does not happen says so, and a rewind undoes the change 
   await expect(page.getByTestId("verdict-alone")).toHaveAttribute("data-verdict", "right")
 })
 
-test("a command that is typed on the lesson's text reaches the terminal whole", async ({ page }) => {
+test("a command that is typed on the lesson's text reaches the terminal whole @slow", async ({ page }) => {
   await page.goto("/?lesson=orchestration")
   const terminal = await new Terminal(page).open()
   await terminal.expectPrompt()
@@ -138,7 +137,7 @@ for (const command of ["kubectl version", "echo Client Version"])
     await new Terminal(page).waitForOutput(/^Client Version/m)
   })
 
-test("days later, the course home asks a lesson's second case, and schedules its third", async ({ page }) => {
+test("days later, the course home asks a lesson's second case, and schedules its third @slow", async ({ page }) => {
   const recaps = [{ lesson: "start", prediction: "case/1", remembered: 1, dueAt: 1, askedAt: 0 }]
   const progress = JSON.stringify({ version: 2, journeys: {}, scenarios: {}, recaps })
   await page.addInitScript((text) => localStorage.setItem("orrery.progress.v2", text), progress)

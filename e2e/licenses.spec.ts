@@ -1,4 +1,3 @@
-// @slow
 // Checks the licences page against the sources and the built files. It shares no code with the page's generator.
 import { once } from "node:events"
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs"
@@ -86,7 +85,7 @@ function dependencyTree(): { readonly bundled: readonly string[]; readonly skipp
   return { bundled: [...bundled], skipped }
 }
 
-test("every package that the site imports is listed with its licence and notice files in full", () => {
+test("every package that the site imports is listed with its licence and notice files in full @slow", () => {
   const sections = sectionsOf(builtSite())
   const { bundled, skipped } = dependencyTree()
   // The first two are read by the schema generators. The bundlers add helper functions.
@@ -108,7 +107,7 @@ test("every package that the site imports is listed with its licence and notice 
   ).toEqual([])
 })
 
-test("every font and WebAssembly module in the site is covered, as are Kubernetes and Orrery", () => {
+test("every font and WebAssembly module in the site is covered, as are Kubernetes and Orrery @slow", () => {
   const site = builtSite()
   const sections = sectionsOf(site)
   const coverage: readonly (readonly [file: RegExp, title: string, text: string])[] = [
@@ -127,7 +126,7 @@ test("every font and WebAssembly module in the site is covered, as are Kubernete
   expect(sections.get(`Orrery ${manifestOf(".").version}`)).toContain(withoutSpace(read("LICENSE")))
 })
 
-test("a SCORM package contains the licences", async () => {
+test("a SCORM package contains the licences @slow", async () => {
   const site = builtSite()
   const files = await scormPackage(site, readCourse(builtinLessons), ["zone-loss"])
   expect(files.get("licenses.html")).toBe(site.get("licenses.html"))

@@ -1,4 +1,3 @@
-// @slow
 import { readdirSync, readFileSync, mkdirSync, rmSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type Page } from "@playwright/test"
@@ -83,7 +82,7 @@ async function take(page: Page, title: string, answer: string, command: string) 
 
 const pause = (page: Page) => page.getByRole("button", { name: "Pause" }).first().click()
 
-test("the instructor sees who is stuck, rewinds a student's cluster to the mistake, and grades", async ({
+test("the instructor sees who is stuck, rewinds a student's cluster to the mistake, and grades @slow", async ({
   browser,
 }) => {
   test.slow()
@@ -160,7 +159,7 @@ test("the instructor sees who is stuck, rewinds a student's cluster to the mista
 })
 
 test.describe("over plain HTTP", () => {
-  test("work goes on while the server is away, and follows it to another address", async ({
+  test("work goes on while the server is away, and follows it to another address @slow", async ({
     playwright,
     launchOptions,
   }) => {
@@ -206,7 +205,7 @@ test.describe("over plain HTTP", () => {
   })
 })
 
-test("behind an HTTPS proxy, a student shares only the course, and gets it back with their code", async ({
+test("behind an HTTPS proxy, a student shares only the course, and gets it back with their code @slow", async ({
   browser,
 }) => {
   const port = await freePort()

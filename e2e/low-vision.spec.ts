@@ -1,4 +1,3 @@
-// @slow
 import type { FrameLocator, Locator, Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { openDocumentation } from "./support/host-page.ts"
@@ -23,7 +22,7 @@ async function expectOnePane(root: Page | FrameLocator, tab: string, heightMin: 
   expect(await heightOf(root.getByRole("tabpanel", { name: tab, exact: true }))).toBeGreaterThan(heightMin)
 }
 
-test.describe("at 400% zoom", () => {
+test.describe("at 400% zoom @slow", () => {
   test.use({ viewport: { width: 320, height: 256 } })
 
   test("a lesson opens on its task, and shows one pane at a time", async ({ page }) => {
@@ -77,7 +76,7 @@ test.describe("at 400% zoom", () => {
   })
 })
 
-test("with WCAG's text spacing, the diagram's cards grow and the terminal scrolls sideways", async ({
+test("with WCAG's text spacing, the diagram's cards grow and the terminal scrolls sideways @slow", async ({
   page,
   terminal,
 }) => {
@@ -100,7 +99,7 @@ test("with WCAG's text spacing, the diagram's cards grow and the terminal scroll
   expect(overflow.hidden).toBeLessThan(1)
 })
 
-test("with forced colours, a visit's mark has the colour of text", async ({ page }) => {
+test("with forced colours, a visit's mark has the colour of text @slow", async ({ page }) => {
   await page.emulateMedia({ forcedColors: "active" })
   await page.goto("/?lesson=start")
   const colour = await page.locator("body").evaluate((body) => getComputedStyle(body).color)

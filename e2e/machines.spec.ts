@@ -1,4 +1,3 @@
-// @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { dismiss, expectFocusIn, focusAndPress } from "./support/keyboard.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
@@ -17,7 +16,7 @@ async function paste(page: Page, editor: string, text: string): Promise<void> {
   await page.keyboard.press("ControlOrMeta+v")
 }
 
-test("a pasted manifest shows its fault, is corrected on that line and copied back, and is sent nowhere", async ({
+test("a pasted manifest shows its fault, is corrected on that line and copied back, and is sent nowhere @slow", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 800 })
@@ -45,7 +44,7 @@ test("a pasted manifest shows its fault, is corrected on that line and copied ba
   expect(sent.filter((request) => request.includes("someteam"))).toEqual([])
 })
 
-test("the sandbox's Apply fails as an empty cluster does, and offers the test", async ({ page, cluster }) => {
+test("the sandbox's Apply fails as an empty cluster does, and offers the test @slow", async ({ page, cluster }) => {
   if (!(await page.getByTestId("editor").isVisible())) await showTool(page, "editor")
   await paste(page, "editor", input("get-yaml.yaml"))
   await page.getByTestId("apply").click()

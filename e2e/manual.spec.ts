@@ -1,4 +1,3 @@
-// @slow
 import { once } from "node:events"
 import type { AddressInfo } from "node:net"
 import type { Page } from "@playwright/test"
@@ -14,7 +13,7 @@ async function openFirstResult(page: Page, query: string): Promise<void> {
   await page.keyboard.press("Enter")
 }
 
-test("the manual loads its search on demand, and opens the heading that it finds", async ({ page }) => {
+test("the manual loads its search on demand, and opens the heading that it finds @slow", async ({ page }) => {
   const requested: string[] = []
   page.on("request", (request) => requested.push(new URL(request.url()).pathname))
   await page.goto("/manual/")

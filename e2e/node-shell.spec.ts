@@ -1,4 +1,3 @@
-// @slow
 import { test } from "./support/fixtures.ts"
 import { focusAndPress } from "./support/keyboard.ts"
 import { nodeWithStatus, openMenuByKeyboard } from "./support/page.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { join } from "node:path"
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { press, typeText } from "./support/keyboard.ts"
@@ -25,7 +24,9 @@ async function apply(editor: Locator, output: RegExp): Promise<void> {
 }
 
 for (const size of ["desktop", "phone"] as const)
-  test(`a pasted hint is applied, and again after a reload and a restart of the step: ${size}`, async ({ page }) => {
+  test(`a pasted hint is applied, and again after a reload and a restart of the step: ${size} @slow`, async ({
+    page,
+  }) => {
     await page.setViewportSize(viewports[size])
     const editor = await openTask(page)
     await focusText(editor)
@@ -45,7 +46,7 @@ for (const size of ["desktop", "phone"] as const)
   })
 
 for (const size of ["desktop", "phone"] as const)
-  test(`a field that Enter has put too deep is named and moved: ${size}`, async ({ page }) => {
+  test(`a field that Enter has put too deep is named and moved: ${size} @slow`, async ({ page }) => {
     await page.setViewportSize(viewports[size])
     const editor = await openTask(page)
     await focusText(editor)
@@ -57,7 +58,7 @@ for (const size of ["desktop", "phone"] as const)
     await apply(editor, /web patched\s*$/)
   })
 
-test("a refused edit stays until Reset, and a finished task has no editor", async ({ page }) => {
+test("a refused edit stays until Reset, and a finished task has no editor @slow", async ({ page }) => {
   const editor = await openTask(page)
   await makeChange(editor, ["spec", "selector", "matchLabels"], "app: other")
   await editor.getByTestId("apply").click()
@@ -71,7 +72,9 @@ test("a refused edit stays until Reset, and a finished task has no editor", asyn
   await expect(editor).toBeHidden()
 })
 
-test("kubectl edit opens beside the task with ordinary keys, and offers an edit that was rewound", async ({ page }) => {
+test("kubectl edit opens beside the task with ordinary keys, and offers an edit that was rewound @slow", async ({
+  page,
+}) => {
   const inline = await openTask(page)
   const editor = page.getByTestId("editor")
   const edit = async (): Promise<void> => {

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { Terminal } from "./support/terminal.ts"

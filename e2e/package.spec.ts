@@ -1,4 +1,3 @@
-// @slow
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join, resolve } from "node:path"
@@ -79,7 +78,7 @@ for (const [version, commit] of [
   ["0.4.0", "03a42e12"],
   ["0.5.0", "dbe7d2bd"],
 ])
-  test(`a program of ${version} works with the installed package`, () => {
+  test(`a program of ${version} works with the installed package @slow`, () => {
     cpSync(`e2e/compat/${commit}/library/program.mjs`, join(project, `${commit}.mjs`))
     expect(shell(project, `node ${commit}.mjs`)).toBe("ok\n")
   })
@@ -122,7 +121,7 @@ if (isSampled(1, 4))
   })
 
 if (isSampled(2, 4))
-  test("the installed package serves a cluster for kubectl", async () => {
+  test("the installed package serves a cluster for kubectl @slow", async () => {
     const output = await withServer(project, ["serve", "--port", "0"], () =>
       orrery(project, "kubectl", "--kubeconfig", "orrery.kubeconfig", "get", "namespaces"),
     )
@@ -147,7 +146,7 @@ test("the installed package shows a served cluster, also after a reload, and say
 })
 
 if (isSampled(3, 4))
-  test("the installed package runs lessons, scenarios and the swarm", () => {
+  test("the installed package runs lessons, scenarios and the swarm @slow", () => {
     orrery(project, "lesson", "new", "intro")
     expect(orrery(project, "lesson", "check", "intro", "--seeds", "1")).toContain("✓ solve.txt")
     const scenario = "node_modules/orrery/lessons/scenarios/bad-release"

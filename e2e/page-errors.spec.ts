@@ -1,10 +1,9 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { clickControl, expectAccessible, openMockEngine } from "./support/page.ts"
 
 const aboutTheNetwork = /offline|connection/
 
-test("an exception in the terminal is shown, and harmless errors are not", async ({ page, terminal }) => {
+test("an exception in the terminal is shown, and harmless errors are not @slow", async ({ page, terminal }) => {
   const notice = page.getByTestId("page-error")
   await page.evaluate(() => {
     reportError(AbortSignal.abort().reason)
@@ -27,7 +26,7 @@ test("an exception in the terminal is shown, and harmless errors are not", async
   await expect(notice).toHaveCount(0)
 })
 
-test("a pane whose code throws while it loads shows the exception", async ({ page }) => {
+test("a pane whose code throws while it loads shows the exception @slow", async ({ page }) => {
   await page.route(/\/help-[^/]*\.js$/, (route) =>
     route.fulfill({ contentType: "text/javascript", body: 'throw new RangeError("invalid language tag: C")' }),
   )
@@ -37,7 +36,7 @@ test("a pane whose code throws while it loads shows the exception", async ({ pag
   await expect(page.getByTestId("missing")).not.toContainText(aboutTheNetwork)
 })
 
-test("a page whose code cannot be downloaded says so", async ({ page }) => {
+test("a page whose code cannot be downloaded says so @slow", async ({ page }) => {
   await page.route(/\/assets\/page-[^/]*\.js$/, (route) => route.abort())
   await page.goto("/")
   await expect(page.getByTestId("page-error")).toContainText(aboutTheNetwork)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { dismiss, focusAndPress, pressShortcut } from "./support/keyboard.ts"
@@ -14,7 +13,7 @@ import {
 } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
-test("the page starts playing by itself, without errors or CSP violations", async ({ page }) => {
+test("the page starts playing by itself, without errors or CSP violations @slow", async ({ page }) => {
   const errors: string[] = []
   page.on("console", (message) => {
     if (message.type() === "error") errors.push(message.text())
@@ -105,7 +104,7 @@ test("a pane that fails to load says so, and offers a reload @long", async ({ pa
   await expect(page.getByTestId("main-menu")).toBeFocused()
 })
 
-test("a menu opens on the first click on a slow network, and works by keyboard", async ({ page }) => {
+test("a menu opens on the first click on a slow network, and works by keyboard @slow", async ({ page }) => {
   const release = await holdRequests(page, /\/menu-[^/]*\.js$/)
   await openMockEngine(page)
   const button = page.getByTestId("examples")
@@ -121,7 +120,7 @@ test("a menu opens on the first click on a slow network, and works by keyboard",
   await expect(button).toBeFocused()
 })
 
-test("keys typed while a dialog loads trigger no shortcuts", async ({ page }) => {
+test("keys typed while a dialog loads trigger no shortcuts @slow", async ({ page }) => {
   const release = await holdRequests(page, chunkContaining("palette-query"))
   await openMockEngine(page)
   await pressShortcut(page, "Control+k")

@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { expectFocusIn } from "./support/keyboard.ts"
@@ -11,7 +10,7 @@ const wrongPort =
   "kubectl create deployment web --image=nginx:1.27; kubectl create service nodeport web --tcp 80:8080 --node-port 30080"
 const repair = `kubectl patch service web -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`
 
-test("one click shows the gate that stopped a request, its values and its line, and the track goes on after the repair", async ({
+test("one click shows the gate that stopped a request, its values and its line, and the track goes on after the repair @slow", async ({
   page,
   cluster,
   terminal,
@@ -40,7 +39,7 @@ test("one click shows the gate that stopped a request, its values and its line, 
   await expect(stop(page)).toHaveCount(0)
 })
 
-test("a refused kubectl command offers its way through the API server", async ({ page, terminal }) => {
+test("a refused kubectl command offers its way through the API server @slow", async ({ page, terminal }) => {
   await terminal.run("kubectl get pods")
   await expect(page.getByTestId("path-offer")).toBeHidden()
   await terminal.run("kubectl get pods --as=jane")
@@ -49,7 +48,7 @@ test("a refused kubectl command offers its way through the API server", async ({
   await expect(page.getByTestId("toggle-hops")).toBeHidden()
 })
 
-test("the diagram's red mark opens a request that the users have lost", async ({ page, cluster }) => {
+test("the diagram's red mark opens a request that the users have lost @slow", async ({ page, cluster }) => {
   await cluster.run(wrongPort, 15)
   await cluster.act(
     {
@@ -68,7 +67,7 @@ test("the diagram's red mark opens a request that the users have lost", async ({
   await expect(stop(page)).toHaveAttribute("data-gate", "port")
 })
 
-test("a stuck Pod shows its path, names the line in the applied file, and follows its replacement", async ({
+test("a stuck Pod shows its path, names the line in the applied file, and follows its replacement @slow", async ({
   page,
   cluster,
 }) => {
@@ -89,19 +88,19 @@ test("a stuck Pod shows its path, names the line in the applied file, and follow
   await expect(page.locator("[data-gate=ready]")).toHaveAttribute("data-state", "passed")
 })
 
-test("a node that has stopped shows its path when it is selected", async ({ page, cluster }) => {
+test("a node that has stopped shows its path when it is selected @slow", async ({ page, cluster }) => {
   await cluster.run("ssh node-1 systemctl stop kubelet", 5)
   await page.locator('[data-card="node-1"]').click()
   await expect(stop(page)).toHaveAttribute("data-gate", "kubelet")
 })
 
-test("kubectl without an API server stops at the connection", async ({ page, terminal }) => {
+test("kubectl without an API server stops at the connection @slow", async ({ page, terminal }) => {
   await terminal.run("KUBECONFIG=/none kubectl get pods")
   await page.getByTestId("path-offer").click()
   await expect(stop(page)).toHaveAttribute("data-gate", "connection")
 })
 
-test("a selected Pod's path goes on when a repair replaces the Pod", async ({ page, cluster }) => {
+test("a selected Pod's path goes on when a repair replaces the Pod @slow", async ({ page, cluster }) => {
   await cluster.run("kubectl create deployment web --image=nginx:1.72", 15)
   await page.locator('[data-card^="pods/default/web"]').click()
   await expect(stop(page)).toHaveAttribute("data-gate", "image")
@@ -109,7 +108,7 @@ test("a selected Pod's path goes on when a repair replaces the Pod", async ({ pa
   await expect(page.locator("[data-gate=ready]")).toHaveAttribute("data-state", "passed")
 })
 
-test("of two files with the same object, the link opens the one that was applied to its namespace", async ({
+test("of two files with the same object, the link opens the one that was applied to its namespace @slow", async ({
   page,
   cluster,
 }) => {

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { loadBank } from "../src/cli/tasks/bank.ts"
 import { nameOf } from "../src/teaching/practice/tasks/code.ts"
@@ -14,7 +13,9 @@ const { tasks } = generateTaskSet(loadBank(1), {
 })
 const { namespace, fields } = tasks[0]!
 
-test("a task is entered with ssh and needs sudo, and half an answer earns points and a lesson", async ({ page }) => {
+test("a task is entered with ssh and needs sudo, and half an answer earns points and a lesson @slow", async ({
+  page,
+}) => {
   test.slow()
   const code = { kind: "practice", ids: ["user-signing-requests"], edition: 3, seed: 7 } as const
   const [approval] = generateTaskSet(loadBank(3), code).tasks[0]!.fields.solution
@@ -42,7 +43,7 @@ test("a task is entered with ssh and needs sudo, and half an answer earns points
   await expect(task.getByTestId("task-lesson")).toHaveText("Lesson: Users and certificates")
 })
 
-test("tasks open from their link, and each one's result is recorded for daily practice", async ({ page }) => {
+test("tasks open from their link, and each one's result is recorded for daily practice @slow", async ({ page }) => {
   test.slow()
   // An exam cannot be advanced, so this test plays on the wall clock.
   await page.goto("/?scenario=practice-a7_quota-create_canary")
@@ -79,7 +80,7 @@ test("tasks open from their link, and each one's result is recorded for daily pr
   await expect(page.getByTestId("check")).toBeVisible({ timeout: 60_000 })
 })
 
-test("daily practice says what is missing, helps, and lets the learner try again", async ({ page }) => {
+test("daily practice says what is missing, helps, and lets the learner try again @slow", async ({ page }) => {
   await page.goto("/?scenario=task-1-practice-a7_quota-create_canary")
   await page.getByTestId("check").click({ timeout: 60_000 })
   await expect(page.getByTestId("check-results")).toContainText("Expected: A quota", { timeout: 60_000 })

@@ -1,4 +1,3 @@
-// @slow
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
 import { clickInStep, reachInStep } from "./support/course.ts"
@@ -37,7 +36,7 @@ test("a project's requirements are met in any order, and a failed attack is undo
   await expect(await reachInStep(page.getByTestId("earned"))).toContainText("3 of 3")
 })
 
-test("a race ends on its picture, and a link replays it", async ({ page }) => {
+test("a race ends on its picture, and a link replays it @slow", async ({ page }) => {
   await page
     .context()
     .route("/race/**", (route) => route.fulfill({ path: join(folder, new URL(route.request().url()).pathname) }))

@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
@@ -98,7 +97,9 @@ async function expectSecondTask(page: Page | FrameLocator): Promise<void> {
   await expect(task).toBeVisible()
 }
 
-test("a lesson from a folder survives a reload, and restarting a step resets text and cluster", async ({ page }) => {
+test("a lesson from a folder survives a reload, and restarting a step resets text and cluster @slow", async ({
+  page,
+}) => {
   await page.goto("/?scenario=typo")
   await expect(page.getByTestId("course-error")).toContainText("no lesson or drill named typo")
   await page.getByTestId("course-folder").setInputFiles(directory)
@@ -122,7 +123,7 @@ test("a lesson from a folder survives a reload, and restarting a step resets tex
   await expect(page.getByTestId("course-continue")).toHaveText("Continue: Notes")
 })
 
-test("a drill from another origin uses its own files, has a link and ends with a debrief", async ({
+test("a drill from another origin uses its own files, has a link and ends with a debrief @slow", async ({
   page,
   context,
 }) => {

@@ -1,7 +1,6 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 
-test("the multiple-choice exam survives a reload, ends on time, and opens a cluster from its review", async ({
+test("the multiple-choice exam survives a reload, ends on time, and opens a cluster from its review @slow", async ({
   page,
 }) => {
   await page.goto("./?quiz=kcna")

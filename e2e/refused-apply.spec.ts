@@ -1,4 +1,3 @@
-// @slow
 import { loadExample, monaco, openEditor, pasteText } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { press } from "./support/keyboard.ts"
@@ -16,7 +15,7 @@ metadata: {name: lost, namespace: nope}
 `
 const reason = 'namespaces "nope" not found'
 
-test("a refusal is readable above the inspector until another text is loaded", async ({ page, cluster }) => {
+test("a refusal is readable above the inspector until another text is loaded @slow", async ({ page, cluster }) => {
   const [problems, result] = [page.getByTestId("problems"), page.getByTestId("result")]
   const inspector = page.locator("[data-pane=drawer]")
   const inspectorHeight = async () => (await inspector.boundingBox())?.height
@@ -45,7 +44,7 @@ test("a refusal is readable above the inspector until another text is loaded", a
   await expect(page.getByTestId("coach")).toBeHidden()
 })
 
-test("a refusal causes no other error while part of the cluster is hidden", async ({ page, cluster }) => {
+test("a refusal causes no other error while part of the cluster is hidden @slow", async ({ page, cluster }) => {
   await clickControl(page, "knowledge-API")
   await openEditor(page)
   await pasteText(page, manifest.slice(manifest.indexOf("---")))

@@ -1,9 +1,8 @@
-// @slow
 import { monaco } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"
 import { Terminal } from "./support/terminal.ts"
 
-test("a reload during an edit keeps the shell's directory, variables and aliases", async ({
+test("a reload during an edit keeps the shell's directory, variables and aliases @slow", async ({
   page,
   cluster,
   terminal,

@@ -1,8 +1,7 @@
-// @slow
 import { expect, test } from "./support/fixtures.ts"
 import { expectAccessible } from "./support/page.ts"
 
-test("the terminal offers a request's path, which the keyboard steps through, also after a reload", async ({
+test("the terminal offers a request's path, which the keyboard steps through, also after a reload @slow", async ({
   page,
   cluster,
   terminal,

@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, writeFileSync } from "node:fs"
 import { join } from "node:path"
 import { expect, test } from "@playwright/test"
@@ -50,7 +49,7 @@ spec:
 
 test.use({ viewport: { width: 1366, height: 700 } })
 
-test("a review shows its consequence only after the answer, and comes back beside the lesson's tasks", async ({
+test("a review shows its consequence only after the answer, and comes back beside the lesson's tasks @slow", async ({
   page,
 }) => {
   const folder = test.info().outputPath("reviewing")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { pressShortcut } from "./support/keyboard.ts"
@@ -11,7 +10,7 @@ import {
   showTool,
 } from "./support/page.ts"
 
-test("a crash's failed requests are attributed, and it can be rewound, undone and compared", async ({ page }) => {
+test("a crash's failed requests are attributed, and it can be rewound, undone and compared @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await applyFirstExample(cluster)
   await showTool(page, "traffic")

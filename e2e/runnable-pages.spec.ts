@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test"
 import type { OrreryCluster } from "../src/worker/protocol/embed.ts"
@@ -17,7 +16,7 @@ const terminalOf = (page: Page): Locator => frameIn(page).locator(".xterm-rows")
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
-test("one script tag runs a page's commands in a docked cluster", async ({ page, baseURL }) => {
+test("one script tag runs a page's commands in a docked cluster @slow", async ({ page, baseURL }) => {
   const server = await openDocumentation(page, baseURL ?? "", scriptTag(baseURL) + article)
   await expect(page.locator("orrery-run")).toHaveCount(9)
   await expect(runControl(page, "elsewhere")).toHaveCount(0)
@@ -34,7 +33,7 @@ test("one script tag runs a page's commands in a docked cluster", async ({ page,
   server.close()
 })
 
-test("on a phone, an inline button covers no text, and long lines wrap again after a table", async ({
+test("on a phone, an inline button covers no text, and long lines wrap again after a table @slow", async ({
   page,
   baseURL,
 }) => {
@@ -60,7 +59,7 @@ test("on a phone, an inline button covers no text, and long lines wrap again aft
   server.close()
 })
 
-test("each embed of a page has its own heading", async ({ page, baseURL }) => {
+test("each embed of a page has its own heading @slow", async ({ page, baseURL }) => {
   const embeds =
     '<orrery-cluster load="eager" label="A rollout"></orrery-cluster><orrery-cluster load="eager"></orrery-cluster>'
   const server = await openDocumentation(page, baseURL ?? "", `<script src="${baseURL}/embed.js"></script>${embeds}`)
@@ -69,7 +68,7 @@ test("each embed of a page has its own heading", async ({ page, baseURL }) => {
   server.close()
 })
 
-test("buttons change neither markup nor layout, and the dock leaves pinned navigation usable", async ({
+test("buttons change neither markup nor layout, and the dock leaves pinned navigation usable @slow", async ({
   page,
   baseURL,
 }) => {

@@ -1,4 +1,3 @@
-// @slow
 import { deflateRawSync } from "node:zlib"
 import type { Page, Worker } from "@playwright/test"
 import type { Saved } from "../src/core/sim/recording.ts"
@@ -38,7 +37,7 @@ async function expectToPlay(page: Page): Promise<void> {
   await expect.poll(() => elapsedSeconds(page)).toBeGreaterThan(before)
 }
 
-test("a reload restores the cluster at the same time, and a new cluster keeps the old one saved", async ({
+test("a reload restores the cluster at the same time, and a new cluster keeps the old one saved @slow", async ({
   page,
   context,
   cluster,
@@ -73,7 +72,7 @@ test("a reload restores the cluster at the same time, and a new cluster keeps th
   await expect(page.getByTestId("elapsed")).toHaveAttribute("title", elapsed)
 })
 
-test("a link and a file open in another browser at the same microsecond", async ({ page, browser, cluster }) => {
+test("a link and a file open in another browser at the same microsecond @slow", async ({ page, browser, cluster }) => {
   await applyFirstExample(cluster)
   await cluster.advance(0.123457)
   const elapsed = await elapsedText(page)
@@ -96,7 +95,7 @@ test("a link and a file open in another browser at the same microsecond", async 
   await recipient.close()
 })
 
-test("after a failed assertion, the cluster can restart from before the error", async ({ page }) => {
+test("after a failed assertion, the cluster can restart from before the error @slow", async ({ page }) => {
   await EngineDriver.open(page)
   const { version, engine, seed, epochMicros, topology } = await downloadRecording(page)
   // No known input fails an assertion, so the test posts the failure from inside the worker.
@@ -155,7 +154,10 @@ test("a hung engine restarts from the last save, with a notice @long", async ({ 
   await expectToPlay(page)
 })
 
-test("a malformed or hostile link gets a clear error, and leaves the cluster unchanged", async ({ page, cluster }) => {
+test("a malformed or hostile link gets a clear error, and leaves the cluster unchanged @slow", async ({
+  page,
+  cluster,
+}) => {
   await applyFirstExample(cluster)
   const elapsed = await elapsedText(page)
   const encode = (value: string): string => `orrery1.${deflateRawSync(value).toString("base64url")}`
@@ -185,7 +187,7 @@ test("a malformed or hostile link gets a clear error, and leaves the cluster unc
   await expectToPlay(page)
 })
 
-test("without browser storage, the page shows a notice and still works", async ({ page }) => {
+test("without browser storage, the page shows a notice and still works @slow", async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ["indexedDB", "localStorage", "sessionStorage"])
       Object.defineProperty(window, name, {

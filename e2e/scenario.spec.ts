@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { monaco, openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -86,7 +85,7 @@ test("a pass after ending the fault with the instructor tools is not saved @long
   expect(await page.evaluate(() => localStorage.getItem("orrery.progress.v2") ?? "")).not.toContain('"silence"')
 })
 
-test("a drill's goal does not show as passing before its fault has had an effect", async ({ page }) => {
+test("a drill's goal does not show as passing before its fault has had an effect @slow", async ({ page }) => {
   await page.goto("/?scenario=not-ready")
   await page.getByTestId("play-scenario").click()
   const standing = page.getByTestId("standing")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type FrameLocator, type Page } from "@playwright/test"
 
 test.use({ viewport: { width: 1366, height: 700 }, reducedMotion: "no-preference" })
@@ -22,7 +21,7 @@ async function dragTo(page: Page, figure: FrameLocator, share: number) {
 
 const timeIn = async (figure: FrameLocator) => Number(await figure.getByTestId("playhead").getAttribute("data-at"))
 
-test("requests bounce off a Service without endpoints, and arrive with the other setting", async ({ page }) => {
+test("requests bounce off a Service without endpoints, and arrive with the other setting @slow", async ({ page }) => {
   const figure = await openEssay(page, "strategy")
   const [tally, entrance] = [figure.getByTestId("scene-tally"), figure.getByTestId("scene-entrance")]
   await expect(figure.getByTestId("play-scene")).toHaveAttribute("data-playing", "true")
@@ -48,7 +47,7 @@ test("requests bounce off a Service without endpoints, and arrive with the other
   await expect(tally).toContainText(`${failed} failed`)
 })
 
-test("a figure that has left the view stops, and goes on when it returns", async ({ page }) => {
+test("a figure that has left the view stops, and goes on when it returns @slow", async ({ page }) => {
   const figure = await openEssay(page, "strategy")
   await expect.poll(() => timeIn(figure)).toBeLessThan(3)
   await page.locator("footer").scrollIntoViewIfNeeded()
@@ -63,7 +62,7 @@ test("a figure that has left the view stops, and goes on when it returns", async
   await expect.poll(() => timeIn(figure)).toBeGreaterThan(stopped)
 })
 
-test("with reduced motion, a figure is a still of the moment that matters", async ({ page }) => {
+test("with reduced motion, a figure is a still of the moment that matters @slow", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "reduce" })
   const figure = await openEssay(page, "readiness")
   await expect(figure.getByTestId("play-scene")).toHaveAttribute("data-playing", "false")
@@ -86,7 +85,7 @@ async function expectStills(page: Page, count: number) {
 }
 
 for (const [path, count] of stills) {
-  test(`in print, each figure of ${path} is a picture`, async ({ page }) => {
+  test(`in print, each figure of ${path} is a picture @slow`, async ({ page }) => {
     await page.goto(path)
     await expect(page.locator("orrery-cluster + img").first()).toBeHidden()
     await page.emulateMedia({ media: "print" })
@@ -94,7 +93,7 @@ for (const [path, count] of stills) {
     await expectStills(page, count)
   })
 
-  test(`without JavaScript, each figure of ${path} is a picture`, async ({ browser, baseURL }) => {
+  test(`without JavaScript, each figure of ${path} is a picture @slow`, async ({ browser, baseURL }) => {
     const page = await browser.newPage({ javaScriptEnabled: false })
     await page.goto(`${baseURL}${path}`)
     await expectStills(page, count)

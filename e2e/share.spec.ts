@@ -1,4 +1,3 @@
-// @slow
 import { createHash } from "node:crypto"
 import { readFileSync } from "node:fs"
 import type { Server } from "node:http"
@@ -60,7 +59,7 @@ async function serve(site: SiteFiles) {
   return { url, missing }
 }
 
-test("an author turns an outage into a figure and pastes it into a post, with only the build for embeds", async ({
+test("an author turns an outage into a figure and pastes it into a post, with only the build for embeds @slow", async ({
   page,
   context,
 }) => {
@@ -103,7 +102,7 @@ test("an author turns an outage into a figure and pastes it into a post, with on
   expect(missing).toEqual([])
 })
 
-test("the builder finds a Job's attempts and the time until it fails, and its link opens as a page", async ({
+test("the builder finds a Job's attempts and the time until it fails, and its link opens as a page @slow", async ({
   page,
 }) => {
   await page.goto("/?page=builder")
@@ -135,7 +134,7 @@ test("the builder finds a Job's attempts and the time until it fails, and its li
   await expect(field(page, "Title")).toHaveValue("Retries of a Job")
 })
 
-test("a cluster's link shows the applied manifest, in the sandbox and in an embed", async ({ page, browser }) => {
+test("a cluster's link shows the applied manifest, in the sandbox and in an embed @slow", async ({ page, browser }) => {
   const manifest = web.replace("{{ copies }}", "2")
   await (await EngineDriver.open(page)).apply(manifest)
   await openShare(page)
@@ -151,7 +150,7 @@ test("a cluster's link shows the applied manifest, in the sandbox and in an embe
   await other.close()
 })
 
-test("the builder keeps a field's error, counts restarts and warns of an image that is not simulated", async ({
+test("the builder keeps a field's error, counts restarts and warns of an image that is not simulated @slow", async ({
   page,
 }) => {
   await page.goto("/?page=builder&topic=figure")
@@ -168,7 +167,7 @@ test("the builder keeps a field's error, counts restarts and warns of an image t
   await expect(field(page, "Warnings")).toContainText("not simulated")
 })
 
-test("on a phone, a figure's legends wrap above their rows, and its manifest opens in the sandbox", async ({
+test("on a phone, a figure's legends wrap above their rows, and its manifest opens in the sandbox @slow", async ({
   page,
   context,
 }) => {
@@ -189,7 +188,7 @@ test("on a phone, a figure's legends wrap above their rows, and its manifest ope
   await expect(sandbox.getByTestId("editor-field")).toHaveValue(web.replace("{{ copies }}", "3"))
 })
 
-test("the builder runs a pasted experiment, and offers files if it is too large for a link", async ({ page }) => {
+test("the builder runs a pasted experiment, and offers files if it is too large for a link @slow", async ({ page }) => {
   await page.goto("/?page=builder&topic=figure")
   await page.getByTestId("editor-field").fill(crash)
   await page.getByRole("button", { name: "web.yaml", exact: true }).click()
@@ -210,7 +209,7 @@ test("the builder runs a pasted experiment, and offers files if it is too large 
   await expect(page.getByTestId("share-refused")).toContainText("Send a file instead")
 })
 
-test("the editor's experiment keeps its values, and its text stays text, in a link, in HTML and in a file", async ({
+test("the editor's experiment keeps its values, and its text stays text, in a link, in HTML and in a file @slow", async ({
   page,
   browser,
 }, info) => {
@@ -244,7 +243,7 @@ test("the editor's experiment keeps its values, and its text stays text, in a li
   await other.close()
 })
 
-test("Edit a copy opens a figure with stored runs in the builder", async ({ page, context }) => {
+test("Edit a copy opens a figure with stored runs in the builder @slow", async ({ page, context }) => {
   await page.goto("/rollout/index.html")
   const element = page.locator('orrery-cluster[experiment="period.yaml"]')
   await element.scrollIntoViewIfNeeded()
@@ -257,7 +256,7 @@ test("Edit a copy opens a figure with stored runs in the builder", async ({ page
   await expect(builder).toHaveURL(/\?page=builder&topic=figure$/)
 })
 
-test("an embed opens the link of a scenario, a lesson or an example, and reports a damaged one", async ({
+test("an embed opens the link of a scenario, a lesson or an example, and reports a damaged one @slow", async ({
   page,
   baseURL,
 }) => {
@@ -290,7 +289,7 @@ test("an embed opens the link of a scenario, a lesson or an example, and reports
   await expect(page.frameLocator("iframe").locator("#root")).toContainText("Repair it", { timeout: timeout(30) })
 })
 
-test("a report is shown before it goes to the site's address, and does not name a drill's cause", async ({
+test("a report is shown before it goes to the site's address, and does not name a drill's cause @slow", async ({
   page,
   context,
   baseURL,
@@ -317,7 +316,7 @@ test("a report is shown before it goes to the site's address, and does not name 
   await expect(report).not.toHaveValue(/scheduler|Replay/i)
 })
 
-test("an assigned lesson offers no search, no replay by default and no copy of its unsolved figure", async ({
+test("an assigned lesson offers no search, no replay by default and no copy of its unsolved figure @slow", async ({
   page,
 }) => {
   const { url } = await serve(
@@ -334,7 +333,7 @@ test("an assigned lesson offers no search, no replay by default and no copy of i
   await expect(page.getByTestId("palette").getByRole("status")).toHaveCount(0)
 })
 
-test("a report about the editor's figure has a link to that figure", async ({ page }) => {
+test("a report about the editor's figure has a link to that figure @slow", async ({ page }) => {
   await runInEditor(page, crash)
   await expectFinding(page, "replicas 3")
   await clickControl(page, "menu-report")

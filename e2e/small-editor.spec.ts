@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { openEditor, pasteText } from "./support/editor.ts"
 import { EngineDriver } from "./support/engine-driver.ts"
@@ -21,7 +20,7 @@ spec:
       containers: [{name: Web_1, image: nginx}]
 `
 
-test("the errors of an Apply leave room for the manifest", async ({ page }) => {
+test("the errors of an Apply leave room for the manifest @slow", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 480 })
   const cluster = await EngineDriver.open(page)
   await openEditor(page)
@@ -37,7 +36,7 @@ test("the errors of an Apply leave room for the manifest", async ({ page }) => {
   expect((await page.getByTestId("plain-editor").boundingBox())?.height).toBeGreaterThan(50)
 })
 
-test("a partly refused Apply still shows its warnings", async ({ page }) => {
+test("a partly refused Apply still shows its warnings @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await openEditor(page)
   await pasteText(page, partlyValid.replace("ConfigMap", "Endpoints"))
@@ -49,7 +48,7 @@ test("a partly refused Apply still shows its warnings", async ({ page }) => {
   await savePicture(page, "small-editor-warning")
 })
 
-test("the offer to undo an Apply does not cover the editor", async ({ page }) => {
+test("the offer to undo an Apply does not cover the editor @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await openEditor(page)
   await pasteText(page, partlyValid)
@@ -80,7 +79,7 @@ ${partlyValid}\`\`\`
 :::
 `
 
-test("a task's message is about the manifest as it is now, and leaves the task in view", async ({ page }) => {
+test("a task's message is about the manifest as it is now, and leaves the task in view @slow", async ({ page }) => {
   await page
     .context()
     .route("/refused/**", (route) =>

@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { minutes, seconds } from "../src/core/base/time.ts"
 import type { WorkerResponse } from "../src/worker/protocol/protocol.ts"
@@ -75,7 +74,7 @@ test("a new cluster and a reload start from snapshots, and a damaged snapshot is
   await expect(pod).toBeVisible()
 })
 
-test("a cluster boots if its snapshot cannot be downloaded", async ({ page }) => {
+test("a cluster boots if its snapshot cannot be downloaded @slow", async ({ page }) => {
   await page.addInitScript(noteRestores)
   await page.route(/\/boot\/(?!index)/, (route) => route.abort())
   await EngineDriver.open(page)

@@ -1,4 +1,3 @@
-// @slow
 import { seconds } from "../src/core/base/time.ts"
 import { expect, test } from "./support/fixtures.ts"
 
@@ -12,7 +11,7 @@ const dockerfile = `FROM node:22-alpine
 COPY server.js .
 CMD ["node", "server.js"]`
 
-test("builds a server, rolls out a change of its source, and rewinds it", async ({ page, cluster }) => {
+test("builds a server, rolls out a change of its source, and rewinds it @slow", async ({ page, cluster }) => {
   const heading = page.frameLocator('[data-testid="browser-page"]').getByRole("heading")
   const release = (tag: number) => `docker build --push -t registry.internal/site:${tag} site`
   await cluster.run(

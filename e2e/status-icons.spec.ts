@@ -1,4 +1,3 @@
-// @slow
 import { readFile } from "node:fs/promises"
 import { expect, test } from "@playwright/test"
 import { dismiss, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
@@ -47,7 +46,7 @@ for (const [name, media] of sample(
 
 const statuses = ["ready", "starting", "notReady", "failed", "unknown", "terminating", "completed"] as const
 
-test("each Pod status has its own shape", async ({ page }) => {
+test("each Pod status has its own shape @slow", async ({ page }) => {
   await openMockEngine(page)
   const shapes = await Promise.all(
     statuses.map((status) => page.locator(`[data-look=${status}] [data-status=${status}]`).first().innerHTML()),
@@ -107,7 +106,7 @@ test("a menu offers only the actions that apply @long", async ({ page }) => {
   expect(await offered("control-plane/kube-scheduler")).toEqual(["process/start"])
 })
 
-test("a failed simulation shows its error, and offers its recording", async ({ page }) => {
+test("a failed simulation shows its error, and offers its recording @slow", async ({ page }) => {
   await openMockEngine(page)
   await page.evaluate(() => postMessage("fail"))
   await expect(page.getByTestId("failure")).toContainText("the queue went backwards")

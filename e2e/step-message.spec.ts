@@ -1,9 +1,8 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { clickControl, savePicture, showTool } from "./support/page.ts"
 import { timeout } from "./support/timeout.ts"
 
-test("a mistake just before a change to a phone's layout gets its message, with the buttons in view", async ({
+test("a mistake just before a change to a phone's layout gets its message, with the buttons in view @slow", async ({
   page,
 }) => {
   await page.goto("./?lesson=services")
@@ -18,7 +17,7 @@ test("a mistake just before a change to a phone's layout gets its message, with 
     await expect(button).toBeInViewport({ ratio: 0.95 })
 })
 
-test("a restart resets the step's manifest, which can be undone", async ({ page }) => {
+test("a restart resets the step's manifest, which can be undone @slow", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 800 })
   await page.goto("./?lesson=services")
   await expect(page.getByTestId("standing")).toBeVisible()

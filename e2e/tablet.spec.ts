@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Locator } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 
@@ -24,7 +23,7 @@ const tablets = [
   [1024, 1366],
 ] as const
 
-test("the offer to undo covers no control on a tablet", async ({ page }) => {
+test("the offer to undo covers no control on a tablet @slow", async ({ page }) => {
   // The notice must stay for as long as the test needs, however slow the machine is.
   await page.addInitScript(() => {
     const start = setTimeout

@@ -1,4 +1,3 @@
-// @slow
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expect, shareCluster, test } from "./support/fixtures.ts"
 import { expectFocusIn, focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
@@ -87,7 +86,7 @@ test("the Kubernetes Basics tutorial: deploy, explore, expose, scale, update and
   await terminal.expectText(/rolled back[^]*successfully rolled out\s+learner@laptop:~\$ *$/)
 })
 
-test.describe("line editing", () => {
+test.describe("line editing @slow", () => {
   const cluster = shareCluster()
   let terminal: Terminal
   test.beforeEach(async () => {
@@ -133,7 +132,7 @@ test("a command waits while the cluster is paused, until Ctrl-C or Play @long", 
   await terminal.expectText(/node-3 +Ready/)
 })
 
-test("after a rewind, the terminal hides later output, and only a command that writes creates a branch", async ({
+test("after a rewind, the terminal hides later output, and only a command that writes creates a branch @slow", async ({
   page,
   cluster,
   terminal,
@@ -157,7 +156,7 @@ test("after a rewind, the terminal hides later output, and only a command that w
   expect(await terminal.text()).not.toContain("namespace/second created")
 })
 
-test("an ssh session of the present goes on after a command in the past", async ({ page, cluster, terminal }) => {
+test("an ssh session of the present goes on after a command in the past @slow", async ({ page, cluster, terminal }) => {
   await terminal.run("kubectl create namespace first")
   await cluster.advance(2)
   await terminal.submit("ssh node-2")
@@ -239,7 +238,7 @@ test("commands run by buttons are listed beside the shells @long", async ({ page
 })
 
 for (const { name, viewport, colorScheme } of sampleDisplays(1, ["desktop", "embed"]))
-  test(`the terminal is accessible in screen reader mode: ${name}`, async ({ page }) => {
+  test(`the terminal is accessible in screen reader mode: ${name} @slow`, async ({ page }) => {
     await page.setViewportSize(viewport)
     await page.emulateMedia({ colorScheme })
     const terminal = await new Terminal(page, await EngineDriver.open(page)).open()
@@ -253,7 +252,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1, ["desktop", "emb
     await savePicture(page, `terminal-${name}`)
   })
 
-test.describe("on a phone", () => {
+test.describe("on a phone @slow", () => {
   test.use({ viewport: viewports.phone, hasTouch: true, isMobile: true })
 
   test("the terminal has a plain input field, and buttons for the keys that an on-screen keyboard lacks", async ({
@@ -307,7 +306,7 @@ test("keys typed while the terminal or the palette loads are delivered to it @lo
   await expect(page.getByTestId("palette-query")).toHaveValue("new cluster")
 })
 
-test("the keyboard still works after the list of UI commands was chosen", async ({ page, terminal }) => {
+test("the keyboard still works after the list of UI commands was chosen @slow", async ({ page, terminal }) => {
   await terminal.run("kubectl get nodes")
   await page.getByRole("button", { name: "Terminal options and shortcuts" }).click()
   await page.getByRole("menuitem", { name: "UI commands" }).click()

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { dismiss, focusAndPress, press, pressShortcut, typeText } from "./support/keyboard.ts"
 import {
@@ -16,7 +15,7 @@ const clock = (page: Page) => page.getByTestId("clock")
 const track = (page: Page) => page.getByRole("slider", { name: "Timeline position" })
 
 for (const { name, viewport, colorScheme } of sampleDisplays(1))
-  test(`viewing history is clearly marked, and accessible: ${name}`, async ({ page }) => {
+  test(`viewing history is clearly marked, and accessible: ${name} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     await openMockEngine(page, "time")
@@ -48,7 +47,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(1))
     await expectAccessible(page)
   })
 
-test("clicking a marker seeks to its exact time, and the event log ends there", async ({ page }) => {
+test("clicking a marker seeks to its exact time, and the event log ends there @slow", async ({ page }) => {
   await openMockEngine(page, "time")
   await page.locator("[data-sort=fault]").first().click({ force: true })
   await expect(clock(page)).toContainText("12:05:00")
@@ -61,7 +60,9 @@ test("clicking a marker seeks to its exact time, and the event log ends there", 
   await expect(page.locator('[data-say="node/unknown"]')).toHaveCount(2)
 })
 
-test("by keyboard: seek, jump between markers, and create, rename, switch and delete a branch", async ({ page }) => {
+test("by keyboard: seek, jump between markers, and create, rename, switch and delete a branch @slow", async ({
+  page,
+}) => {
   await openMockEngine(page, "time")
   await focusAndPress(track(page), "Home")
   await expect(clock(page)).toContainText("12:00:00")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { dismiss, focusAndPress, press, tabTo } from "./support/keyboard.ts"
@@ -23,7 +22,7 @@ async function tabAndPress(page: Page, testId: string, key: string): Promise<voi
 }
 
 for (const { name, viewport, colorScheme } of sampleDisplays(4))
-  test(`the traffic pane shows charts and totals, and is accessible: ${name}`, async ({ page }) => {
+  test(`the traffic pane shows charts and totals, and is accessible: ${name} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     await openMockEngine(page, "traffic")
@@ -47,7 +46,9 @@ for (const { name, viewport, colorScheme } of sampleDisplays(4))
     await expectNoHorizontalOverflow(page)
   })
 
-test("by keyboard: start traffic, read the summary, the table and a request's path, and stop it", async ({ page }) => {
+test("by keyboard: start traffic, read the summary, the table and a request's path, and stop it @slow", async ({
+  page,
+}) => {
   await openMockEngine(page, "traffic")
   await focusAndPress(page.getByTestId("tab-traffic"), "Enter")
   await tabAndPress(page, "traffic-offer", "Enter")
@@ -71,7 +72,7 @@ test("by keyboard: start traffic, read the summary, the table and a request's pa
   await expect(page.getByTestId("traffic-again")).toBeVisible()
 })
 
-test("a crash is drawn on one time axis, and leads the list of changes", async ({ page }) => {
+test("a crash is drawn on one time axis, and leads the list of changes @slow", async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 700 })
   const cluster = await EngineDriver.open(page)
   await expect(page.getByTestId("timeline").locator("button, [role=slider]")).toHaveCount(4)
@@ -109,7 +110,7 @@ test("a crash is drawn on one time axis, and leads the list of changes", async (
   await expect(page.getByTestId("what-if-run")).toBeVisible()
 })
 
-test("the visitors' card says when requests fail at the DNS lookup", async ({ page }) => {
+test("the visitors' card says when requests fail at the DNS lookup @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   const users = diagramItem(page, "users")
   await applyFirstExample(cluster)
@@ -123,7 +124,7 @@ test("the visitors' card says when requests fail at the DNS lookup", async ({ pa
   await expect(users).toHaveAccessibleName(/Most are being lost\. DNS failure\.$/)
 })
 
-test("the traffic pane says how an outage without endpoints ended, and that a stopped flow has no results", async ({
+test("the traffic pane says how an outage without endpoints ended, and that a stopped flow has no results @slow", async ({
   page,
 }) => {
   const cluster = await EngineDriver.open(page)
@@ -138,7 +139,7 @@ test("the traffic pane says how an outage without endpoints ended, and that a st
   await expect(page.getByTestId("traffic-said")).toHaveText("No results in the last 10 seconds.")
 })
 
-test("a message type can be hidden by keyboard", async ({ page }) => {
+test("a message type can be hidden by keyboard @slow", async ({ page }) => {
   await openMockEngine(page, "traffic")
   await openSubmenuByKeyboard(page, "diagram-options", "display")
   await focusAndPress(page.getByTestId("packets"), "ArrowRight")

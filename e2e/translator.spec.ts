@@ -1,8 +1,7 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { imitateTranslator } from "./support/translator.ts"
 
-test("translated text is updated, inserted and removed, and its neighbour keeps the focus", async ({ page }) => {
+test("translated text is updated, inserted and removed, and its neighbour keeps the focus @slow", async ({ page }) => {
   await imitateTranslator(page)
   await page.goto("/e2e/pages/translator.html")
   for (const paragraphs of [

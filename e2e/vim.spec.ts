@@ -1,4 +1,3 @@
-// @slow
 import type { Page } from "@playwright/test"
 import { expect, test } from "./support/fixtures.ts"
 import { expectFocusIn } from "./support/keyboard.ts"
@@ -10,7 +9,7 @@ async function keys(page: Page, text: string): Promise<void> {
     await (i % 2 === 0 ? page.keyboard.type(part) : page.keyboard.press(part))
 }
 
-test("vi is Vim: it reads ~/.vimrc, writes, refuses to lose changes and returns the focus", async ({
+test("vi is Vim: it reads ~/.vimrc, writes, refuses to lose changes and returns the focus @slow", async ({
   page,
   cluster,
   terminal,
@@ -54,7 +53,7 @@ test("nano saves with Ctrl-O and asks before it leaves with Ctrl-X @long", async
   await terminal.expectText("[kept]")
 })
 
-test("the editor neither completes nor validates during an exam", async ({ page }) => {
+test("the editor neither completes nor validates during an exam @slow", async ({ page }) => {
   await page.goto("/?scenario=no-endpoints&exam")
   await page.getByLabel("Your name or code").fill("Student A")
   await page.keyboard.press("Enter")

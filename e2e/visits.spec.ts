@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { applyFirstExample, chooseAction } from "./support/page.ts"
@@ -6,7 +5,7 @@ import { applyFirstExample, chooseAction } from "./support/page.ts"
 const countOf = async (page: Page, outcome: string): Promise<number> =>
   Number(await page.getByTestId(`${outcome}-users`).getAttribute("data-count"))
 
-test("in the first lesson, visits travel to the Pods, and an empty slot starts a Pod", async ({ page }) => {
+test("in the first lesson, visits travel to the Pods, and an empty slot starts a Pod @slow", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" })
   await page.goto("/?lesson=start")
   await expect(page.locator('.request-dot[data-source="users"][data-end^="pods/default/shop-"]').first()).toBeAttached()
@@ -18,7 +17,7 @@ test("in the first lesson, visits travel to the Pods, and an empty slot starts a
   expect([(await countOf(page, "served")) > 0, await countOf(page, "lost")]).toEqual([true, 0])
 })
 
-test("with reduced motion nothing travels, and a cross stays where requests are lost", async ({ page }) => {
+test("with reduced motion nothing travels, and a cross stays where requests are lost @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   await applyFirstExample(cluster)
   await cluster.sendTraffic("nginx", 5)
@@ -28,7 +27,7 @@ test("with reduced motion nothing travels, and a cross stays where requests are 
   expect(await countOf(page, "lost")).toBeGreaterThan(0)
 })
 
-test("requests to a frozen machine wait as rings, which go when they time out", async ({ page }) => {
+test("requests to a frozen machine wait as rings, which go when they time out @slow", async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" })
   const cluster = await EngineDriver.open(page)
   await applyFirstExample(cluster)

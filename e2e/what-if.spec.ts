@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { EngineDriver } from "./support/engine-driver.ts"
 import { expectAccessible, savePicture, shareLink, showTool } from "./support/page.ts"
@@ -8,7 +7,7 @@ import { readFileSync } from "node:fs"
 
 const manifest = readFileSync("e2e/inputs/figure/web.yaml", "utf8")
 
-test("What if? replays an outage with a shorter probe period over the first run", async ({ page }) => {
+test("What if? replays an outage with a shorter probe period over the first run @slow", async ({ page }) => {
   const cluster = await EngineDriver.open(page, "/?view=history")
   await cluster.apply(manifest)
   await showTool(page, "traffic")
@@ -73,7 +72,7 @@ test("What if? replays an outage with a shorter probe period over the first run"
   post.close()
 })
 
-test("the palette opens What if?, which says what to do first in an empty cluster", async ({ page }) => {
+test("the palette opens What if?, which says what to do first in an empty cluster @slow", async ({ page }) => {
   await EngineDriver.open(page)
   await page.keyboard.press("ControlOrMeta+k")
   await page.keyboard.type("What if")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { Lanes, pointOn } from "../src/ui/stage/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
@@ -24,7 +23,7 @@ async function selectPod(page: Page, name: string): Promise<void> {
 }
 
 for (const { name, viewport, colorScheme } of sampleDisplays(0))
-  test(`the Why pane's causes and waiting reasons are readable and accessible: ${name}`, async ({ page }) => {
+  test(`the Why pane's causes and waiting reasons are readable and accessible: ${name} @slow`, async ({ page }) => {
     await page.emulateMedia({ colorScheme })
     await page.setViewportSize(viewport)
     await openMockEngine(page)
@@ -47,7 +46,7 @@ for (const { name, viewport, colorScheme } of sampleDisplays(0))
     await expectNoHorizontalOverflow(page)
   })
 
-test("by keyboard: ask why, expand the object revisions that a component read, go to a cause's time, and close the pane", async ({
+test("by keyboard: ask why, expand the object revisions that a component read, go to a cause's time, and close the pane @slow", async ({
   page,
 }) => {
   await openMockEngine(page)
@@ -69,7 +68,7 @@ test("by keyboard: ask why, expand the object revisions that a component read, g
   await expect(page.getByTestId("details")).toContainText("node-2")
 })
 
-test("waiting reasons are nested, and link to the time when they began", async ({ page }) => {
+test("waiting reasons are nested, and link to the time when they began @slow", async ({ page }) => {
   await openMockEngine(page)
   await focusAndPress(page.getByTestId("card-services/default/web"), "Enter")
   await pressShortcut(page, "w")
@@ -94,13 +93,13 @@ test("a slow question shows progress, and one without an answer says so @long", 
   await expectAccessible(page)
 })
 
-test("the W shortcut without a selection explains what to select", async ({ page }) => {
+test("the W shortcut without a selection explains what to select @slow", async ({ page }) => {
   await openMockEngine(page)
   await pressShortcut(page, "w")
   await expect(page.getByTestId("why")).toContainText("Select a Pod")
 })
 
-test("an event log entry and a message in flight can be explained", async ({ page }) => {
+test("an event log entry and a message in flight can be explained @slow", async ({ page }) => {
   await openMockEngine(page)
   await clickControl(page, "display-messages")
   await page.getByRole("menuitemradio", { name: "Routine messages too" }).click()

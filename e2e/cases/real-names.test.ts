@@ -1,4 +1,3 @@
-// @slow
 // A real subcommand, kind or metric must work or say that it is not simulated. It must never look like a typo.
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
@@ -26,18 +25,23 @@ const images: Readonly<Record<string, string>> = { promtool: "prom/prometheus", 
 const refusedAsUnknown =
   /(unknown|unrecognized) command|command not found|No help topic|one of these phases|expected command|accepts no arguments|Unexpected args: \[\w/
 
-it.each([...groupBy(commands, (command) => command.split(" ")[0] ?? "")])("%s knows its subcommands", (tool, lines) => {
-  const run = terminal()
-  const image = images[tool]
-  if (image) run(`kubectl run tool --image=${image}; kubectl wait --for=condition=Ready pod/tool --timeout=2m`)
-  const machine = /^(crictl|etcd|kubeadm)/.test(tool) ? "control-plane" : undefined
-  const outputOf = (line: string): string => run(`${image ? "kubectl exec tool -- " : ""}${line} </dev/null`, machine)
-  // These two give every other name the same answer.
-  expect(outputOf(`${tool} frobnicate`)).toMatch(/^(promtool|crictl)$/.test(tool) ? /not simulated/ : refusedAsUnknown)
-  expect(lines.filter((line) => refusedAsUnknown.test(outputOf(line)))).toEqual([])
-})
+it.each([...groupBy(commands, (command) => command.split(" ")[0] ?? "")])(
+  "%s knows its subcommands @slow",
+  (tool, lines) => {
+    const run = terminal()
+    const image = images[tool]
+    if (image) run(`kubectl run tool --image=${image}; kubectl wait --for=condition=Ready pod/tool --timeout=2m`)
+    const machine = /^(crictl|etcd|kubeadm)/.test(tool) ? "control-plane" : undefined
+    const outputOf = (line: string): string => run(`${image ? "kubectl exec tool -- " : ""}${line} </dev/null`, machine)
+    // These two give every other name the same answer.
+    expect(outputOf(`${tool} frobnicate`)).toMatch(
+      /^(promtool|crictl)$/.test(tool) ? /not simulated/ : refusedAsUnknown,
+    )
+    expect(lines.filter((line) => refusedAsUnknown.test(outputOf(line)))).toEqual([])
+  },
+)
 
-it("every version of an add-on's kinds is served after its installation, or is not simulated", () => {
+it("every version of an add-on's kinds is served after its installation, or is not simulated @slow", () => {
   const run = terminal()
   const types = realKinds.flatMap(({ kind, names }) => [kind, ...names])
   expect(types.filter((name) => !run(`kubectl get ${name}`).includes("Orrery: "))).toEqual([])
@@ -55,14 +59,14 @@ it("every version of an add-on's kinds is served after its installation, or is n
   expect(silent).toEqual([])
 })
 
-it("an earlier profile names the version of the Gateway API that it serves", () => {
+it("an earlier profile names the version of the Gateway API that it serves @slow", () => {
   const route = "{apiVersion: gateway.networking.k8s.io/v1beta1, kind: HTTPRoute, metadata: {name: a}}"
   expect(
     terminal({ profile: 4 })(`kubectl apply -f /opt/addons/gateway.yaml; echo '${route}' | kubectl apply -f -`),
   ).toContain("v1beta1 of HTTPRoute is not simulated in this cluster. Use gateway.networking.k8s.io/v1")
 })
 
-it("no metric that the add-on collects, records or alerts on is listed as not simulated", () => {
+it("no metric that the add-on collects, records or alerts on is listed as not simulated @slow", () => {
   const prometheus = prometheusIn(monitoredShop())
   const { postings, metadata } = prometheus.storage
   const rules = prometheus.rules().groups.flatMap((group) => group.rules.map(({ query }) => query))

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, type Page } from "@playwright/test"
 import { expectHalfDone } from "../support/course.ts"
 import { openEditor } from "../support/editor.ts"
@@ -36,7 +35,7 @@ async function importAndResume(page: Page, file: string): Promise<void> {
   await expectHalfDone(page)
 }
 
-test("released browser storage resumes, keeps its originals, and moves to another browser", async ({
+test("released browser storage resumes, keeps its originals, and moves to another browser @slow", async ({
   page,
   browser,
 }) => {
@@ -63,12 +62,12 @@ test("released browser storage resumes, keeps its originals, and moves to anothe
   await other.close()
 })
 
-test("a released progress file, which holds no cluster, resumes in a new one", async ({ page }) => {
+test("a released progress file, which holds no cluster, resumes in a new one @slow", async ({ page }) => {
   await importAndResume(page, fixturePath("orrery-progress.json"))
   await expect(page.getByTestId("keep-notice")).toContainText("continue in a new one")
 })
 
-test("opening a link evicts nothing, and a cluster of an unknown format stays in backups", async ({ page }) => {
+test("opening a link evicts nothing, and a cluster of an unknown format stays in backups @slow", async ({ page }) => {
   const [entry] = Object.values(browserStorage.indexedDB.entries)
   const copies = Array.from({ length: 10 }, (_, i) => [`copy-${i}`, { ...entry, id: `copy-${i}` }] as const)
   await openWithStorage(page, { ...Object.fromEntries(copies), odd: { id: "odd", keptAt: 1, saved: { version: 9 } } })
@@ -81,7 +80,7 @@ test("opening a link evicts nothing, and a cluster of an unknown format stays in
   expect(clusters).toContainEqual({ id: "odd", keptAt: 1, saved: { version: 9 } })
 })
 
-test("the page requests persistent storage and reports a full quota", async ({ page }) => {
+test("the page requests persistent storage and reports a full quota @slow", async ({ page }) => {
   await page.addInitScript(() => {
     navigator.storage.persist = async () => document.body.toggleAttribute("data-persisted", true)
     IDBObjectStore.prototype.put = () => {
@@ -95,7 +94,7 @@ test("the page requests persistent storage and reports a full quota", async ({ p
 })
 
 if (isSampled(0, 2))
-  test("a page written for the released embed API gets all its events", async ({ page }) => {
+  test("a page written for the released embed API gets all its events @slow", async ({ page }) => {
     await page.context().route("**/released/**", (route) =>
       route.fulfill({
         path: fixturePath(

@@ -1,4 +1,3 @@
-// @slow
 // Makes the kinds of change that later releases will make, and opens saved work on the changed engine.
 import { afterEach, assert, beforeAll, expect, test, vi } from "vitest"
 import * as defaults from "../../src/core/api/kinds/core/pod/defaults.ts"
@@ -52,20 +51,20 @@ async function expectReleasedNames(): Promise<void> {
   ])
 }
 
-test("generated names are fixed in profile 1", expectReleasedNames)
+test("generated names are fixed in profile 1 @slow", expectReleasedNames)
 
-test("generated names are fixed in profile 2", () => {
+test("generated names are fixed in profile 2 @slow", () => {
   expect(names).toEqual(["web-dtw4pnhjc6-868vl", "web-dtw4pnhjc6-9jclz", "web-dtw4pnhjc6-gs9fc"])
 })
 
-test("profile 1 has the hosts that format 1 addresses by position", () => {
+test("profile 1 has the hosts that format 1 addresses by position @slow", () => {
   const hosts = hostsOf({ ...defaultTopology, profile: 1, controlPlanes: 2, nodes: 1 })
   expect(hosts.map(({ name }) => name).join(" ")).toBe(
     "control-plane-1 control-plane-2 load-balancer node-1 registry users laptop",
   )
 })
 
-test("format 2 stores host names and outcomes", () => {
+test("format 2 stores host names and outcomes @slow", () => {
   expect(saved?.branches[0]?.inputs.map(({ to }) => to)).toEqual(["laptop/terminal", "laptop/terminal", "*", "node-4"])
   expect(saved?.outcomes).toMatchObject({
     actions: { 1: "exit code 0", 2: "exit code 0" },
@@ -73,7 +72,7 @@ test("format 2 stores host names and outcomes", () => {
   })
 })
 
-test("reading keeps the order of an input's fields, which the history hash covers", () => {
+test("reading keeps the order of an input's fields, which the history hash covers @slow", () => {
   const file = JSON.parse(fixture("recording-fork.json")) as Saved
   const read = readSaved(file)
   assert(read.ok)
@@ -114,7 +113,7 @@ test.each([
   ["host", addHost],
   ["DaemonSet", addDaemonSet],
   ["template default", addDefault],
-])("links of both formats survive one more %s", async (_, change) => {
+])("links of both formats survive one more %s @slow", async (_, change) => {
   change()
   await expectReleasedNames()
   const page = await open({ type: "link", link })
@@ -123,7 +122,7 @@ test.each([
   expect(hosts.filter(({ condition }) => condition === "down").map(({ name }) => name)).toEqual(["node-4"])
 })
 
-test("an action that turns out differently is reported", async () => {
+test("an action that turns out differently is reported @slow", async () => {
   vi.spyOn(hashes, "templateHash").mockReturnValue("changed")
   expect((await open({ type: "link", link })).last("opened")?.differences).toEqual([
     {

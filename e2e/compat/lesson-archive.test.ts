@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
 import { listAt, textAt, valueAt } from "../../src/core/base/json-path.ts"
@@ -38,38 +37,41 @@ const latest = memoised(
 
 const releasedLessons = recordings.filter((name) => /\/lessons\/(?!.*-before-rewind$)/.test(name))
 
-test.each(releasedLessons)("%s resumes at each of its steps, on a text that fits the release's cluster", (name) => {
-  const recording = JSON.parse(recordingNamed(name).text) as JsonObject
-  const [start] = listAt(listAt(recording, "branches")[0], "inputs")
-  const script = valueAt(start, ["body", "script"]) as JsonObject
-  const id = textAt(script, "lesson")
-  const versions = released(id)
-  const begun = versions[archive.get(id)?.findIndex(({ release }) => name.startsWith(release)) ?? -1]
-  assert(begun, `${id} is archived`)
-  expect(begun.script).toEqual(script)
-  expect(readTopology(begun.cluster)).toMatchObject(recording["topology"] as JsonObject)
+test.each(releasedLessons)(
+  "%s resumes at each of its steps, on a text that fits the release's cluster @slow",
+  (name) => {
+    const recording = JSON.parse(recordingNamed(name).text) as JsonObject
+    const [start] = listAt(listAt(recording, "branches")[0], "inputs")
+    const script = valueAt(start, ["body", "script"]) as JsonObject
+    const id = textAt(script, "lesson")
+    const versions = released(id)
+    const begun = versions[archive.get(id)?.findIndex(({ release }) => name.startsWith(release)) ?? -1]
+    assert(begun, `${id} is archived`)
+    expect(begun.script).toEqual(script)
+    expect(readTopology(begun.cluster)).toMatchObject(recording["topology"] as JsonObject)
 
-  const steps = stepIds(begun)
-  // The progress of 0.1.0 has no fingerprint of the setup.
-  const setup = name.startsWith("0.1.0") ? {} : { setup: setupId(begun) }
-  const resumed = versionFor({ steps, script: scriptId(begun), ...setup }, latest(id), versions)
-  expect(setupId(resumed)).toBe(setupId(begun))
-  const positions = begun.steps.flatMap((step, i) => (waits(step) ? [i] : []))
-  // In a checklist, only the last requirement waits.
-  for (const position of positions.filter((i) => groupAt(begun, i).at(-1) === i)) {
-    const past = Object.fromEntries(
-      positions.filter((i) => i < groupAt(begun, position)[0]!).map((i) => [i, "done" as const]),
-    )
-    const { walk } = realign(resumed, {
-      steps,
-      lasted: {},
-      walk: { open: position + 1, past, guesses: {}, values: {} },
-    })
-    expect(stepIds(resumed)[waiting(resumed, walk) ?? -1]).toBe(steps[position])
-  }
-})
+    const steps = stepIds(begun)
+    // The progress of 0.1.0 has no fingerprint of the setup.
+    const setup = name.startsWith("0.1.0") ? {} : { setup: setupId(begun) }
+    const resumed = versionFor({ steps, script: scriptId(begun), ...setup }, latest(id), versions)
+    expect(setupId(resumed)).toBe(setupId(begun))
+    const positions = begun.steps.flatMap((step, i) => (waits(step) ? [i] : []))
+    // In a checklist, only the last requirement waits.
+    for (const position of positions.filter((i) => groupAt(begun, i).at(-1) === i)) {
+      const past = Object.fromEntries(
+        positions.filter((i) => i < groupAt(begun, position)[0]!).map((i) => [i, "done" as const]),
+      )
+      const { walk } = realign(resumed, {
+        steps,
+        lasted: {},
+        walk: { open: position + 1, past, guesses: {}, values: {} },
+      })
+      expect(stepIds(resumed)[waiting(resumed, walk) ?? -1]).toBe(steps[position])
+    }
+  },
+)
 
-test.each(["ab32519", "5dc9d231"])("the progress that %s exported continues on the archived texts", (release) => {
+test.each(["ab32519", "5dc9d231"])("the progress that %s exported continues on the archived texts @slow", (release) => {
   const read = readProgress(readFileSync(new URL(`${release}/orrery-progress.json`, import.meta.url), "utf8"))
   assert("progress" in read)
   const builtin = Object.entries(read.progress.journeys).filter(([id]) => archive.has(id))
@@ -80,7 +82,7 @@ test.each(["ab32519", "5dc9d231"])("the progress that %s exported continues on t
   }
 })
 
-test("the archive does not teach what has been corrected", () => {
+test("the archive does not teach what has been corrected @slow", () => {
   const texts = [...archive.values()].flat().map(({ files }) => files["lesson.md"])
   const corrected = [
     /(kubectl debug|Zonal disks|DNS over TCP|building images): not simulated/,
@@ -92,7 +94,7 @@ test("the archive does not teach what has been corrected", () => {
   expect(corrected.filter((statement) => statement.test(texts.join()))).toEqual([])
 })
 
-test("each erratum changes a released text, but none of its steps or goals", () => {
+test("each erratum changes a released text, but none of its steps or goals @slow", () => {
   const example = { lesson: "pods", wrong: "a Pod", right: "one Pod" }
   const original = readLessonArchive([])
   const structure = ({ files }: { files: Files }) => [stepIds(parse(files)), scriptId(parse(files))]

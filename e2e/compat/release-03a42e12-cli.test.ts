@@ -1,4 +1,3 @@
-// @slow
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -19,12 +18,12 @@ const handIn = fixturePath("results/student.hand-in.json")
 const period = join(course, "10-probe/period.yaml")
 const released = (file: string) => JSON.parse(fixture(`cli/${file}`))
 
-test("cli/draw.txt: each name keeps its draws", async () => {
+test("cli/draw.txt: each name keeps its draws @slow", async () => {
   const { output } = await run(courseCommand, "draw", course, "Student Å 1", "Student 2")
   expect(output).toBe(fixture("cli/draw.txt").trimEnd())
 })
 
-test("cli/run.json: the drill keeps its verdict, points and history", async () => {
+test("cli/run.json: the drill keeps its verdict, points and history @slow", async () => {
   const [drill, solution] = [join(course, "drills/port.yaml"), join(course, "drills/port.solution.yaml")]
   const ran = await run(scenarioCommand, "run", drill, "--with", solution, "--json")
   const expected = released("run.json")
@@ -33,7 +32,7 @@ test("cli/run.json: the drill keeps its verdict, points and history", async () =
   expectHistory(JSON.parse(ran.output).verdicts[0].history, history)
 })
 
-test("cli/experiment.json: period=2 meets the goal, which the first run misses", async () => {
+test("cli/experiment.json: period=2 meets the goal, which the first run misses @slow", async () => {
   const ran = await run(experimentCommand, "run", period, "--set", "period=2", "--set", "spare=true", "--json")
   const { history, ...expected } = released("experiment.json")
   expectFields(ran, expected)
@@ -43,7 +42,7 @@ test("cli/experiment.json: period=2 meets the goal, which the first run misses",
   expect(JSON.parse(first.output).goals).toMatchObject([{ isMet: false }])
 })
 
-test("cli/class.json: the class's folder keeps its points, attempts and extra time", async () => {
+test("cli/class.json: the class's folder keeps its points, attempts and extra time @slow", async () => {
   const csv = join(out, "class.csv")
   const graded = await run(gradeCommand, fixturePath("class"), "--course", course, "--json", "--out", csv)
   expectFields(graded, released("class.json"))
@@ -65,7 +64,7 @@ test("cli/class.json: the class's folder keeps its points, attempts and extra ti
   })
 })
 
-test("results/student.hand-in.json has a total of 83.3 if the best attempt counts", async () => {
+test("results/student.hand-in.json has a total of 83.3 if the best attempt counts @slow", async () => {
   const edited = join(out, "best")
   cpSync(course, edited, { recursive: true })
   writeFileSync(join(edited, "index.yaml"), fixture("course/index.yaml").replace("counts: last", "counts: best"))
@@ -73,7 +72,7 @@ test("results/student.hand-in.json has a total of 83.3 if the best attempt count
   expect(JSON.parse(output).students).toMatchObject([{ student: "Student Å 1", total: 83.3, flags: [] }])
 })
 
-test("results/midterm.json is the first attempt at the course's exam, with extra time", async () => {
+test("results/midterm.json is the first attempt at the course's exam, with extra time @slow", async () => {
   const { output } = await run(gradeCommand, fixturePath("results/midterm.json"), "--course", course, "--json")
   expect(JSON.parse(output).students).toMatchObject([
     { flags: [], work: [{ points: 5, pointsMax: 10, timeFactor: 1.5, attempt: { number: 1 }, flags: [] }] },
@@ -83,7 +82,7 @@ test("results/midterm.json is the first attempt at the course's exam, with extra
 test.each([
   ["canvas", ",", []],
   ["moodle", ";", ["--column", "midterm=Midterm test", "--out-of", "25"]],
-])("gradebooks/%s.csv is filled with the same cells", async (name, delimiter, flags) => {
+])("gradebooks/%s.csv is filled with the same cells @slow", async (name, delimiter, flags) => {
   const gradebook = join(out, `${name}.csv`)
   cpSync(fixturePath(`gradebooks/${name}.csv`), gradebook)
   const { code } = await run(gradeCommand, fixturePath("class"), "--course", course, "--gradebook", gradebook, ...flags)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { evaluate, expectValues, openBranch, openUnchanged } from "./headless.ts"
@@ -9,7 +8,7 @@ const failedRequests = "traffic('web', duration('3m')).failed"
 test.each<[string, Source, string[]]>([
   ["link", { type: "link", link: fixture("link-what-if.txt") }, ["main"]],
   ["file", { type: "file", text: fixture("recording-what-if.json") }, ["main", "periodSeconds: 2"]],
-])('the %s of a "What if?" has its branches, Pod names and commit ids', async (_, source, branches) => {
+])('the %s of a "What if?" has its branches, Pod names and commit ids @slow', async (_, source, branches) => {
   const page = await openUnchanged(source)
   const { now, timeline } = await page.frame()
   expect(now).toBe(213_491_309)
@@ -22,7 +21,7 @@ test.each<[string, Source, string[]]>([
   })
 })
 
-test("fewer requests fail on the second branch of the recording", async () => {
+test("fewer requests fail on the second branch of the recording @slow", async () => {
   const failedOn = async (branch: number) =>
     Number(await evaluate(await openBranch(fixture("recording-what-if.json"), branch), failedRequests))
   const second = await failedOn(2)

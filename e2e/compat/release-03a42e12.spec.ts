@@ -1,4 +1,3 @@
-// @slow
 // The facts of 03a42e12/README.md that need a browser.
 import { cpSync } from "node:fs"
 import { expect, test } from "@playwright/test"
@@ -26,7 +25,10 @@ const home: CourseHome = {
 
 const serveOrigin = (): Promise<string> => serveFixtures(fixturePath(""), "winter", course)
 
-test("the class continues with its links, and its student with their work", async ({ page, browser }, testInfo) => {
+test("the class continues with its links, and its student with their work @slow", async ({
+  page,
+  browser,
+}, testInfo) => {
   const folder = testInfo.outputPath("class")
   cpSync(fixturePath("class"), folder, { recursive: true })
   const server = await startClass(course, folder)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { expectValues, openUnchanged } from "./headless.ts"
@@ -7,7 +6,7 @@ import { browserStorage, fixture } from "./release-0472ffac.ts"
 test.each<Source>([
   { type: "link", link: fixture("link-lecture.txt") },
   { type: "file", text: fixture("recording-lecture.json") },
-])("the lecture's $type has its image, Pod names, random values and moments", async (source) => {
+])("the lecture's $type has its image, Pod names, random values and moments @slow", async (source) => {
   const page = await openUnchanged(source)
   expect((await page.frame()).now).toBe(204_809_622)
   await expectValues(page, {
@@ -26,7 +25,7 @@ test.each<Source>([
   ])
 })
 
-test("browser-storage: every cluster opens with its outcomes, at its recorded times", async () => {
+test("browser-storage: every cluster opens with its outcomes, at its recorded times @slow", async () => {
   const clusters = browserStorage.indexedDB.find(({ name }) => name === "orrery")?.entries ?? []
   expect(clusters).toHaveLength(6)
   for (const [id, { saved }] of clusters)

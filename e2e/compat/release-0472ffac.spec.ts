@@ -1,4 +1,3 @@
-// @slow
 // The facts of 0472ffac/README.md that need a browser.
 import { expect, test, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
@@ -56,7 +55,9 @@ async function expectDraft(page: Page, site: string): Promise<void> {
   await expect(page.getByRole("menu")).toContainText(draftTitle)
 }
 
-test("browser storage: the lecture, the assignments, the draft and the KCNA attempt continue", async ({ page }) => {
+test("browser storage: the lecture, the assignments, the draft and the KCNA attempt continue @slow", async ({
+  page,
+}) => {
   const site = await serveCourse()
   await openWithStorage(page, browserStorage, site)
   await page.goto(`${site}?sandbox`)
@@ -75,7 +76,7 @@ test("browser storage: the lecture, the assignments, the draft and the KCNA atte
   await expect(page.getByTestId("quiz-result")).toContainText("Not passed: 0 of 60")
 })
 
-test("browser storage: the home never shows other points than grading gives", async ({ page }) => {
+test("browser storage: the home never shows other points than grading gives @slow", async ({ page }) => {
   const shown = new Set<string>()
   await page.exposeFunction("notePoints", (text: string) => shown.add(text))
   await page.addInitScript(() => {
@@ -110,14 +111,14 @@ test("a progress file restores the assignments and the lessons' clusters @long",
   await expectProgress(page)
 })
 
-test("the builder's link opens its scenario", async ({ page }) => {
+test("the builder's link opens its scenario @slow", async ({ page }) => {
   await page.goto(`/${fixture("link-builder.txt").trim()}`)
   await expect(page.getByRole("heading", { name: draftTitle })).toBeVisible()
   await page.getByTestId("play-scenario").click()
   await expect(page.getByText("Nginx runs the right image").first()).toBeVisible()
 })
 
-test("a SCORM package resumes from the state in the LMS", async ({ page }) => {
+test("a SCORM package resumes from the state in the LMS @slow", async ({ page }) => {
   await page.addInitScript((cmi) => sessionStorage.setItem("cmi", cmi), fixture("scorm-cmi.json"))
   const frame = await openPackage(page, readCourse(fixturePath("course")), "launch")
   await expect(frame.getByTestId("requirements-met")).toContainText("1 of 2")

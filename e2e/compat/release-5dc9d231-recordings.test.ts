@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"
 import type { TerminalOutput } from "../../src/worker/protocol/protocol.ts"
@@ -33,7 +32,7 @@ async function output(page: FakePage, line: string): Promise<string> {
     .join("")
 }
 
-test("link-apps: Pod names, the load balancer, the Helm release and the volume's data", async () => {
+test("link-apps: Pod names, the load balancer, the Helm release and the volume's data @slow", async () => {
   const page = await openLink("link-apps.txt")
   expect(await secondsShown(page)).toBe(125)
   await expectValues(page, {
@@ -51,7 +50,7 @@ test("link-apps: Pod names, the load balancer, the Helm release and the volume's
   expect(await output(page, "kubectl exec reader -- cat /data/note")).toContain("größer")
 })
 
-test("link-operator-node-shell: the operator's copy, a container stopped by its ID, and a stopped kubelet", async () => {
+test("link-operator-node-shell: the operator's copy, a container stopped by its ID, and a stopped kubelet @slow", async () => {
   const page = await openLink("link-operator-node-shell.txt")
   expect(await secondsShown(page)).toBe(210)
   await expectValues(page, {
@@ -74,13 +73,13 @@ async function expectDrained(page: FakePage): Promise<void> {
 }
 
 // Both files were saved at 194 seconds. The drain now lasts beyond that, because of CoreDNS's lame duck period.
-test("link-fork: node-3 is drained", async () => {
+test("link-fork: node-3 is drained @slow", async () => {
   const page = await openLink("link-fork.txt")
   expect(await secondsShown(page)).toBe(196)
   await expectDrained(page)
 })
 
-test("recording-fork: node-3 is drained on one branch and off on the other", async () => {
+test("recording-fork: node-3 is drained on one branch and off on the other @slow", async () => {
   const page = await openUnchanged({ type: "file", text: fixture("recording-fork.json") })
   const { branch, now, timeline } = await page.frame()
   const [main, shown] = timeline?.branches ?? []
@@ -93,7 +92,7 @@ test("recording-fork: node-3 is drained on one branch and off on the other", asy
   await expectValues(page, { "node('node-3').ready": "Unknown" })
 })
 
-test("browser-storage: every cluster opens with its outcomes", async () => {
+test("browser-storage: every cluster opens with its outcomes @slow", async () => {
   const clusters = []
   for (const [, { saved }] of browserStorage.indexedDB.find(({ name }) => name === "orrery")?.entries ?? []) {
     const page = await openUnchanged({ type: "saved", saved })

@@ -1,4 +1,3 @@
-// @slow
 // The facts of 5dc9d231/README.md that need a browser.
 import { expect, test, type Page } from "@playwright/test"
 import { skipSlowMotion } from "../support/engine-driver.ts"
@@ -23,7 +22,9 @@ async function expectProgress(page: Page): Promise<void> {
   await expect(page.getByTestId("keep-notice")).toHaveCount(0)
 }
 
-test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue", async ({ page }) => {
+test("browser storage: the exam, lessons, a drill's result, editor tabs and clusters continue @slow", async ({
+  page,
+}) => {
   await openWithStorage(page, browserStorage)
   const exam = page.getByTestId("exam")
   await expect(exam).toContainText("CKAD")
@@ -57,7 +58,7 @@ test("browser storage: the exam, lessons, a drill's result, editor tabs and clus
   await expect(page.getByTestId("standing")).toHaveAttribute("data-state", "open")
 })
 
-test("a progress file resumes its lesson in its own cluster", async ({ page }) => {
+test("a progress file resumes its lesson in its own cluster @slow", async ({ page }) => {
   await page.goto("/?lesson=none")
   await page.getByTestId("progress-file").setInputFiles(fixturePath("orrery-progress.json"))
   await expect(page.getByTestId("keep-notice")).toContainText("Backup restored")

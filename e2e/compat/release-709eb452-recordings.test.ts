@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { expectValues, openUnchanged } from "./headless.ts"
@@ -7,7 +6,7 @@ import { fixture } from "./release-709eb452.ts"
 test.each<Source>([
   { type: "link", link: fixture("link-gitops.txt") },
   { type: "file", text: fixture("recording-gitops.json") },
-])("the GitOps $type has its commit id, Pod names and alert", async (source) => {
+])("the GitOps $type has its commit id, Pod names and alert @slow", async (source) => {
   const page = await openUnchanged(source)
   expect((await page.frame()).now).toBe(350_634_019)
   await expectValues(page, {

@@ -1,4 +1,3 @@
-// @slow
 // The facts of 709eb452/README.md that need a browser.
 import { expect, test, type Locator, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
@@ -46,7 +45,7 @@ async function expectAlert(page: Page): Promise<void> {
   await expect(page.locator("[data-alert=TwoReplicas]")).toContainText("<b>web</b> has 2")
 }
 
-test("browser storage: the course continues in Spanish, with its points, lesson and lab", async ({ page }) => {
+test("browser storage: the course continues in Spanish, with its points, lesson and lab @slow", async ({ page }) => {
   await openWithStorage(page, browserStorage, `${await serveOrigin()}autumn/`)
   await expect(page.getByTestId("syllabus")).toContainText("Kubernetes, otoño")
   await expectPoints(page)

@@ -1,4 +1,3 @@
-// @slow
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -20,12 +19,12 @@ const results = fixturePath("results")
 const rush = join(course, "10-rush/rush.yaml")
 const released = (file: string) => JSON.parse(fixture(`cli/${file}`))
 
-test("cli/draw.txt: each name keeps its draws", async () => {
+test("cli/draw.txt: each name keeps its draws @slow", async () => {
   const { output } = await run(courseCommand, "draw", course, "Student Ö 2", "Student 3")
   expect(output).toBe(fixture("cli/draw.txt").trimEnd())
 })
 
-test("cli/experiment.json keeps its fields, its lanes and its verdict", async () => {
+test("cli/experiment.json keeps its fields, its lanes and its verdict @slow", async () => {
   const ran = await run(experimentCommand, "run", rush, "--set", "tries=4", "--set", "replicas=3", "--json")
   const { history, ...expected } = released("experiment.json")
   expectFields(ran, expected)
@@ -40,19 +39,19 @@ test("cli/experiment.json keeps its fields, its lanes and its verdict", async ()
 test.each([
   ["the first run misses", [], false],
   ["tries=6 meets", ["--set", "tries=6"], true],
-])("course/: %s the experiment's goal", async (_, flags, isMet) => {
+])("course/: %s the experiment's goal @slow", async (_, flags, isMet) => {
   const { output } = await run(experimentCommand, "run", rush, ...flags, "--json")
   expect(JSON.parse(output)).toMatchObject({ status: "done", goals: [{ isMet }] })
 })
 
-test("course/: both cases and both assertions hold", async () => {
+test("course/: both cases and both assertions hold @slow", async () => {
   const flags = ["--only", "cases", "--only", "solve.txt", "--seeds", "1"]
   const { code, output } = await run(lessonCommand, "check", join(course, "10-rush"), ...flags)
   for (const checked of ["bakery", "ferry", "solve.txt"]) expect(output).toContain(checked)
   expect(code).toBe(0)
 })
 
-test("cli/class.json: the hand-in file keeps its points, its hint and its diagnosis", async () => {
+test("cli/class.json: the hand-in file keeps its points, its hint and its diagnosis @slow", async () => {
   const csv = join(out, "class.csv")
   const graded = await run(gradeCommand, results, "--course", course, "--json", "--out", csv)
   expectFields(graded, released("class.json"))
@@ -78,7 +77,7 @@ test("cli/class.json: the hand-in file keeps its points, its hint and its diagno
 test.each([
   ["--pair", undefined, ["--pair", "Student Ö 2=o2@example.edu"]],
   ["the pairing in data/", fixturePath("data"), []],
-])("gradebooks/moodle-de.csv is filled with the same cells, given %s", async (_, data, pair) => {
+])("gradebooks/moodle-de.csv is filled with the same cells, given %s @slow", async (_, data, pair) => {
   const folder = mkdtempSync(join(out, "gradebook-"))
   if (data !== undefined) cpSync(data, folder, { recursive: true })
   vi.stubEnv("XDG_DATA_HOME", folder)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { evaluate, expectValues, openBranch, openUnchanged } from "./headless.ts"
@@ -9,7 +8,7 @@ const recording = fixture("recording-what-if.json")
 test.each<[string, Source]>([
   ["link", { type: "link", link: fixture("link-what-if.txt") }],
   ["file", { type: "file", text: recording }],
-])('the %s of a "What if?" has both branches', async (_, source) => {
+])('the %s of a "What if?" has both branches @slow', async (_, source) => {
   const page = await openUnchanged(source)
   expect((await page.frame()).timeline?.branches.map(({ name }) => name)).toEqual(["main", "periodSeconds: 2"])
   await expectValues(page, {
@@ -18,7 +17,7 @@ test.each<[string, Source]>([
   })
 })
 
-test("the first branch has the Pod that it quotes, and more failed requests than the second", async () => {
+test("the first branch has the Pod that it quotes, and more failed requests than the second @slow", async () => {
   const failedRequests = "traffic('web', duration('3m')).failed"
   const first = await openBranch(recording, 1)
   await expectValues(first, { "exists('Pod', 'web-6kbccbrbnk-4dskj')": true, "exists('ConfigMap', 'same-pod')": true })
@@ -27,7 +26,7 @@ test("the first branch has the Pod that it quotes, and more failed requests than
   expect(await evaluate(first, failedRequests)).toBeGreaterThan(2 * failedOnSecond)
 })
 
-test("results/student.hand-in.json: the incident's cause keeps its commit id", async () => {
+test("results/student.hand-in.json: the incident's cause keeps its commit id @slow", async () => {
   const clusters: readonly { activity: string; saved: unknown }[] = JSON.parse(
     fixture("results/student.hand-in.json"),
   ).clusters

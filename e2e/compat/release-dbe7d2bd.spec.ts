@@ -1,4 +1,3 @@
-// @slow
 // The facts of dbe7d2bd/README.md that need a browser or a built site.
 import { pathToFileURL } from "node:url"
 import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test"
@@ -50,7 +49,7 @@ async function expectSixClusters(page: Page, site: string): Promise<void> {
   await expect(page.getByTestId("kept")).toHaveCount(6)
 }
 
-test("addresses.txt: each address has its page, and the course has the answers", () => {
+test("addresses.txt: each address has its page, and the course has the answers @slow", () => {
   const site = readSite(testSiteDirectory)
   const addresses = fixture("addresses.txt").trimEnd().split("\n")
   const pages = [...new Set(addresses.map((address) => address.replace(/#.*/, "")))]
@@ -59,12 +58,12 @@ test("addresses.txt: each address has its page, and the course has the answers",
   expect(pages.filter((path) => path.startsWith("answers/") && !ofCourse.has(path))).toEqual([])
 })
 
-test('the link of a "What if?" opens the comparison of its branches', async ({ page }) => {
+test('the link of a "What if?" opens the comparison of its branches @slow', async ({ page }) => {
   await page.goto(`/${fixture("link-what-if.txt").trim()}`)
   await expectComparison(page)
 })
 
-test("a figure's link opens with its values", async ({ page }) => {
+test("a figure's link opens with its values @slow", async ({ page }) => {
   await page.goto(`/${fixture("link-figure.txt").trim()}`)
   await expect(triesOf(page)).toHaveValue("3")
   await expect(page.getByRole("radio", { name: "Two" })).toBeChecked()
@@ -74,7 +73,7 @@ test("a figure's link opens with its values", async ({ page }) => {
   await expect.poll(() => failedIn(page)).toBeGreaterThan(failed)
 })
 
-test("the student continues with their points, lessons, review and clusters", async ({ page }) => {
+test("the student continues with their points, lessons, review and clusters @slow", async ({ page }) => {
   const site = await serveSite()
   const { recaps } = JSON.parse(browserStorage.localStorage["orrery.course/k8s-spring/progress.v2"] ?? "")
   const dayAfterTheCase = recaps[0].askedAt + 24 * 3_600_000
@@ -110,7 +109,7 @@ test("the instructor's pairing still fills the student's row @long", async ({ pa
   await expect(gradebook.getByRole("button", { name: "Undo the pairing of Student Ö 2" })).toBeVisible()
 })
 
-test("the builder opens its draft of a figure", async ({ page }) => {
+test("the builder opens its draft of a figure @slow", async ({ page }) => {
   const site = await serveSite()
   await openWithStorage(page, JSON.parse(fixture("builder-storage.json")), site)
   await page.goto(`${site}?page=builder&topic=figure`)
@@ -149,7 +148,7 @@ test("embeds show stored runs without the engine, a figure's link, two branches 
   await expect((await frameOf("lesson")).getByTestId("lesson-pane")).toContainText("Try again")
 })
 
-test("pages/rush.html opens from a disk", async ({ page }) => {
+test("pages/rush.html opens from a disk @slow", async ({ page }) => {
   await page.goto(pathToFileURL(fixturePath("pages/rush.html")).href)
   await expect(page.getByRole("heading")).toHaveText(title)
   expect(await failedIn(page)).toBe(45)

@@ -1,4 +1,3 @@
-// @slow
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -21,7 +20,7 @@ function edited(file: string, from: string, to: string): string {
   return directory
 }
 
-test("a site holds the listed items in order, and nothing else", () => {
+test("a site holds the listed items in order, and nothing else @slow", () => {
   const course = readCourse(sample)
   expect(courseProblems(course, sample)).toEqual([])
   expect(assignmentsOf(course).map(({ kind, id }) => `${kind} ${id}`)).toEqual([
@@ -38,7 +37,7 @@ test("a site holds the listed items in order, and nothing else", () => {
   expect(course.unlisted).toContain("two-hour-goal.yaml")
 })
 
-test("a name always draws the same, whatever its case and spacing", async () => {
+test("a name always draws the same, whatever its case and spacing @slow", async () => {
   const draws = async (name: string): Promise<string> =>
     (await run(courseCommand, "draw", sample, name)).output.replace(name, "")
   expect(await draws("Student 1")).toMatchInlineSnapshot(`
@@ -74,12 +73,12 @@ test.each([
   ],
   ["tracks: [basics]", "tasks: [canary]", "The exam needs 2 tasks, but only 1"],
   ["tracks: [basics], ", "", "add curriculum, tracks or tasks"],
-])("%s as %s is refused", (from, to, message) => {
+])("%s as %s is refused @slow", (from, to, message) => {
   const directory = edited("index.yaml", from, to)
   expect(courseProblems(readCourse(directory), directory)).toEqual([expect.stringContaining(message)])
 })
 
-test("a SCORM manifest has an item and a launch page for each assignment, by week", () => {
+test("a SCORM manifest has an item and a launch page for each assignment, by week @slow", () => {
   const documents = scormDocuments(readCourse(sample).syllabus ?? { weeks: [] }, ["frame.html"])
   const manifest = documents.get("imsmanifest.xml") ?? ""
   const valuesOf = (pattern: RegExp): string[] => [...manifest.matchAll(pattern)].map(([, value = ""]) => value)
@@ -90,12 +89,12 @@ test("a SCORM manifest has an item and a launch page for each assignment, by wee
   expect([...valuesOf(/"sco" href="(.*?)"/g), "imsmanifest.xml"]).toEqual([...documents.keys()])
 })
 
-test("the list of built-in material can be narrowed", async () => {
+test("the list of built-in material can be narrowed @slow", async () => {
   const { output } = await run(courseCommand, "list", "drill", "endpoints")
   expect(output).toMatch(/^Drills\n {2}drill: no-endpoints +\S.*min\)$/)
 })
 
-test("the check runs an exam's solutions with each student's values, and fails for a wrong one", async () => {
+test("the check runs an exam's solutions with each student's values, and fails for a wrong one @slow", async () => {
   const warnings = vi.spyOn(console, "error").mockReturnValue()
   onTestFinished(() => warnings.mockRestore())
   const check = (directory: string) => run(courseCommand, "check", directory, "--only", "midterm", "--seeds", "1")

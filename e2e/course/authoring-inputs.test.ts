@@ -1,4 +1,3 @@
-// @slow
 // Files that authors wrote, and that Orrery once refused or showed wrongly.
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -16,16 +15,16 @@ function read(text: string): Extract<ReturnType<typeof readScenarioFile>, { scen
   return file
 }
 
-test("a node's size may be a number", () => {
+test("a node's size may be a number @slow", () => {
   expect(read(input("node-size-number.yaml")).scenario.topology.nodeSize.cpu).toBe("2")
   expect(read(input("node-size-number.yaml").replace("cpu: 2", "cpu: 0.5")).scenario.topology.nodeSize.cpu).toBe("0.5")
 })
 
-test("a run is not given up before its goal's deadline", () => {
+test("a run is not given up before its goal's deadline @slow", () => {
   expect(runTimeoutOf(read(input("two-hour-goal.yaml")).scenario.script)).toBe(minutes(180))
 })
 
-test("a task shows the value of a parameter, and leaves a Helm template alone", () => {
+test("a task shows the value of a parameter, and leaves a Helm template alone @slow", () => {
   const { scenario, warnings } = read(input("midterm.yaml").replace("name: api", "name: {{ .Release.Name }}"))
   expect(warnings).toEqual([])
   const cluster = boot(scenario.topology)
@@ -36,7 +35,7 @@ test("a task shows the value of a parameter, and leaves a Helm template alone", 
   expect(taskList?.tasks[1]?.text).toContain("metadata:\n  name: {{ .Release.Name }}")
 })
 
-test("a misspelt parameter and Markdown in a task get warnings with their lines", () => {
+test("a misspelt parameter and Markdown in a task get warnings with their lines @slow", () => {
   const text = input("midterm.yaml").replace("{{ size }} rep", "{{ szie }} rep").replace("port 80 as", "port **80** as")
   expect(read(text).warnings.map((warning) => problemText("midterm.yaml", warning))).toEqual([
     "midterm.yaml:22:7: spec.tasks[1].text: {{ szie }} is shown as it is; did you mean size?",
@@ -44,7 +43,7 @@ test("a misspelt parameter and Markdown in a task get warnings with their lines"
   ])
 })
 
-test("kubectl, Kustomize and Helm name a no-break space", () => {
+test("kubectl, Kustomize and Helm name a no-break space @slow", () => {
   const cluster = boot(read(input("node-size-number.yaml")).scenario.topology)
   cluster.command("mkdir -p c/templates && cat > c/templates/a.yaml", { stdin: input("no-break-space.yaml") })
   cluster.command("echo '{apiVersion: v2, name: c, version: 1.0.0}' > c/Chart.yaml")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assignmentsOf, drawScenario } from "../../src/teaching/lessons/assignments.ts"
 import { readLibrary } from "../../src/teaching/lessons/read/library.ts"
@@ -50,7 +49,7 @@ const withExam = (work: Work): Work => ({
   clusters: [...work.clusters, { id: "exam", saved: solved.recording }],
 })
 
-test("the sheet has students by assignments, the steps where they got stuck and their wrong predictions", async () => {
+test("the sheet has students by assignments, the steps where they got stuck and their wrong predictions @slow", async () => {
   const sheet = await sheetOf({
     "a.json": handIn("Zoë", withExam(done)),
     "b.json": handIn("=B1", half),
@@ -72,7 +71,7 @@ test("the sheet has students by assignments, the steps where they got stuck and 
   ])
 })
 
-test("edited progress, an edited goal and a missing recording earn nothing", async () => {
+test("edited progress, an edited goal and a missing recording earn nothing @slow", async () => {
   const claiming = (work: Work, doneAt: number): Work => ({
     ...work,
     lessons: { spaces: { ...work.lessons["spaces"]!, doneAt } },
@@ -91,7 +90,7 @@ test("edited progress, an edited goal and a missing recording earn nothing", asy
   expect(sheet.stuck).toEqual([])
 })
 
-test("copied work is flagged on both sides, also with new ids and dates", async () => {
+test("copied work is flagged on both sides, also with new ids and dates @slow", async () => {
   const disguised = handIn("Bo", withExam(done))
     .replaceAll("cluster-1", "other")
     .replace('"id":"exam"', '"id":"mine"')
@@ -107,7 +106,7 @@ test("copied work is flagged on both sides, also with new ids and dates", async 
   })
 })
 
-test("a classmate's exam with the name changed does not replace the student's own run", async () => {
+test("a classmate's exam with the name changed does not replace the student's own run @slow", async () => {
   const own = takeExam(scenarioOf(examText), "Bo", () => {}).recording
   const renamed = JSON.parse(JSON.stringify(solved.recording).replaceAll("Zoë", "Bo")) as typeof own
   const clusters = [own, renamed].map((saved, i) => ({ id: `run-${i}`, saved }))
@@ -116,7 +115,7 @@ test("a classmate's exam with the name changed does not replace the student's ow
   })
 })
 
-test("a student's files are merged, and restarting a completed lesson loses nothing", async () => {
+test("a student's files are merged, and restarting a completed lesson loses nothing @slow", async () => {
   const restarted: Work = {
     lessons: { spaces: { ...half.lessons["spaces"]!, attempts: 2, doneAt: 1 } },
     clusters: [...half.clusters, ...done.clusters],
@@ -129,7 +128,7 @@ test("a student's files are merged, and restarting a completed lesson loses noth
   expect(summaryOf(sheet)).toEqual({ ZOË: ["spaces 2/2", "quiz 5/5"] })
 })
 
-test("an account that submits another student's file keeps its own row", async () => {
+test("an account that submits another student's file keeps its own row @slow", async () => {
   const sheet = await sheetOf({
     "x.zip/Zoë_1_assignsubmission_file/a.json": handIn("Zoë", half),
     "x.zip/Bo_2_assignsubmission_file/a.json": handIn("Zoë", half),
@@ -141,7 +140,7 @@ test("an account that submits another student's file keeps its own row", async (
   ])
 })
 
-test("in a syllabus, a drill counts only with the student's own seed", async () => {
+test("in a syllabus, a drill counts only with the student's own seed @slow", async () => {
   const drill = examText.replace("  exam: {}\n", "")
   const { hash: _hash, ...saved } = solved.recording
   const inExamMode = handIn("Zoë", { lessons: {}, clusters: [{ id: "run", saved }] })

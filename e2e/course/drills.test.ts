@@ -1,5 +1,4 @@
-// @slow
 import { test } from "vitest"
 import { drills, expectDrillSolved } from "./check-drills.ts"
 
-test.each(drills)("drill %s", (name) => expectDrillSolved(name))
+test.each(drills)("drill %s @slow", (name) => expectDrillSolved(name))

@@ -1,4 +1,4 @@
-// @slow
+import { describe } from "vitest"
 import { testExams } from "./check-exams.ts"
 
-testExams({ seeds: 1, thorough: false })
+describe("the fixed exams @slow", () => testExams({ seeds: 1, thorough: false }))

@@ -1,4 +1,3 @@
-// @slow
 // Model-written ordinary answers that must get full points in edition 1, which does not charge for an outage.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
@@ -14,7 +13,7 @@ test.each([
   ["own-outage", "incident-a2-81007"],
   ["ended-test-pod", "practice-a771_network-policy-labels"],
   ["debug-copy", "practice-a771_pod-connectivity"],
-])("%s solves %s", (answer, code) => {
+])("%s solves %s @slow", (answer, code) => {
   const scenario = builtinScenario(code)
   assert(scenario)
   const text = readFileSync(new URL(`../inputs/fair-answers/${answer}.yaml`, import.meta.url), "utf8")

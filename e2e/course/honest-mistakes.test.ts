@@ -1,4 +1,3 @@
-// @slow
 // Model-written ordinary mistakes for which earlier releases gave no reason, or a misleading one.
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
@@ -20,7 +19,7 @@ test.each([
   ["silent-registry", "private-image", "lacks a valid image pull secret"],
   ["misleading-request", "autoscaler", "the Pods have no cpu requests"],
   ["misleading-permission", "kubelet-monitoring-access", "should not include `get nodes/proxy`"],
-])("the feedback on %s names the mistake", (answer, task, expected) => {
+])("the feedback on %s names the mistake @slow", (answer, task, expected) => {
   expect(feedbackOn(answer, `practice-a771_${task}`, minutes(1))).toContain(expected)
 })
 
@@ -32,13 +31,13 @@ test.each(
     ["two-rules", "gateway-split", /You set `spec.rules\[1\].backendRefs`/, /another value/],
     ["image-not-rebuilt", "image-user", /`docker build`, but it has to run again/, /lacks/],
   ] as const),
-)("a comparison with the model solution names the mistake %s", (answer, task, named, unsaid) => {
+)("a comparison with the model solution names the mistake %s @slow", (answer, task, named, unsaid) => {
   const feedback = feedbackOn(answer, `practice-b7091_${task}`, minutes(3))
   expect(feedback).toMatch(named)
   expect(feedback).not.toMatch(unsaid)
 })
 
-test("a repair that the learner has not tried is only offered", () => {
+test("a repair that the learner has not tried is only offered @slow", () => {
   const failed = failedChecksOf("taint-removed-by-hand", "practice-b7091_node-evictions", minutes(3))
   const why = failed.map((each) => each.why).join()
   expect(why).toContain("has disk pressure")

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { builtinLessons, filesIn, lessonIdsIn } from "../../src/cli/lesson-folders.ts"
@@ -24,7 +23,7 @@ const seedsPerLevel = 1_500
 const codes = levels.flatMap((level) => Array.from({ length: seedsPerLevel }, (_, seed) => ({ edition, level, seed })))
 const plans = codes.map((code) => planIncident(catalogue, code))
 
-describe("the catalogue", () => {
+describe("the catalogue @slow", () => {
   test("has at least 60 causes in ten families, on seven applications", () => {
     expect(catalogue.causes.length).toBeGreaterThanOrEqual(60)
     expect(new Set(catalogue.causes.map(({ family }) => family))).toEqual(new Set(families))
@@ -67,7 +66,7 @@ describe("the catalogue", () => {
   })
 })
 
-describe("a seed", () => {
+describe("a seed @slow", () => {
   test("reaches every cause and application", () => {
     expect(new Set(plans.flatMap(({ causes }) => causes))).toEqual(new Set(catalogue.causes))
     expect(new Set(plans.map(({ application }) => application)).size).toBe(7)
@@ -121,7 +120,7 @@ describe("a seed", () => {
   })
 })
 
-describe("choosing", () => {
+describe("choosing @slow", () => {
   test.each(levels)("a learner meets no cause twice in 30 incidents of level %i", (level) => {
     const earlier: IncidentPlan[] = []
     for (let i = 0; i < 45; i++) {
@@ -155,7 +154,7 @@ describe("choosing", () => {
   })
 })
 
-test("a code survives as text and as a scenario's name, and other text is refused", () => {
+test("a code survives as text and as a scenario's name, and other text is refused @slow", () => {
   const code = { edition: 1, level: 2, seed: 48213 } as const
   expect([formatCode(code), parseCode(" a2-48213"), codeInName(scenarioNameOf(code))]).toEqual(["A2-48213", code, code])
   expect(["Z1-1", "A4-1", "A1-", "A1-9999999999", "today"].map(parseCode)).toEqual(Array(5).fill(undefined))

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { openIncident, repairProblems } from "../../src/cli/incident/audit.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
@@ -14,7 +13,7 @@ import { expectNoProgress } from "./untouched.ts"
 const catalogue = loadCatalogue()
 
 for (const cause of sampleContent(catalogue.causes, 25, ({ path }) => `practice/incidents/${path}`))
-  test(`cause ${cause.id}`, () => {
+  test(`cause ${cause.id} @slow`, () => {
     const plan = planIncident(catalogue, { edition, level: cause.level as Level, seed }, cause)
     const generated = generateIncident(catalogue, plan)
     const cluster = openIncident(generated.files)

@@ -1,4 +1,3 @@
-// @slow
 // What the ways of handling one stuck release earn.
 import { assert, beforeAll, expect, test } from "vitest"
 import { openIncident } from "../../src/cli/incident/audit.ts"
@@ -35,31 +34,31 @@ function after(commands: Commands, time = minutes(1)) {
   return cluster.scenarioRun!
 }
 
-test("the rollout history names the release and the version before it", () => {
+test("the rollout history names the release and the version before it @slow", () => {
   const { output } = opened.fork().command(`kubectl rollout history ${workload}`)
   expect(output.match(/Release /g)?.length).toBeGreaterThanOrEqual(2)
 })
 
-test("a rollback earns the first stage, and the release still has to go out", () => {
+test("a rollback earns the first stage, and the release still has to go out @slow", () => {
   expect(after([rollback])).toMatchObject({
     points: 4,
     goals: [{ state: "passed" }, { state: "open", why: expect.stringContaining("still has to go out") }],
   })
 })
 
-test("from level 2, a fix that is not in Git earns only the first stage", () => {
+test("from level 2, a fix that is not in Git earns only the first stage @slow", () => {
   expect(after(repairOfSome(incident, history, incident.causes, "apply"))).toMatchObject({
     points: 4,
     goals: [{ state: "passed" }, { state: "open", why: expect.stringContaining("differs from Git") }],
   })
 })
 
-test("a rollback and a commit earn every point", () => {
+test("a rollback and a commit earn every point @slow", () => {
   const run = after([rollback, "sleep 30", ...repairOf(incident, history)], minutes(3))
   expect(run).toMatchObject({ status: "passed", points: 10 })
 })
 
-test("turning the site off for two minutes to get the release out costs points", () => {
+test("turning the site off for two minutes to get the release out costs points @slow", () => {
   const run = after([`kubectl scale ${workload} --replicas=0`, "sleep 120", ...repairOf(incident, history)], minutes(5))
   expect(run).toMatchObject({ status: "passed", points: 7 })
 })

@@ -1,4 +1,3 @@
-// @slow
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -18,19 +17,19 @@ function check(folder: string): { readonly exitCode: number; readonly output: st
   return { exitCode, output }
 }
 
-test.each(["plain-lesson", "lesson-file-option", "project"])("%s passes its check", (name) => {
+test.each(["plain-lesson", "lesson-file-option", "project"])("%s passes its check @slow", (name) => {
   const { exitCode, output } = check(inputOf(name))
   expect(exitCode, output).toBe(0)
 })
 
-test("a lesson without solve.txt passes its check with a warning", () => {
+test("a lesson without solve.txt passes its check with a warning @slow", () => {
   const folder = mkdtempSync(join(tmpdir(), "orrery-unsolved-"))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   cpSync(join(inputOf("plain-lesson"), "lesson.md"), join(folder, "lesson.md"))
   expect(check(folder)).toMatchObject({ exitCode: 0, output: expect.stringContaining("put a solve.txt beside it") })
 })
 
-test("a claim that something is not simulated fails once its command works", () => {
+test("a claim that something is not simulated fails once its command works @slow", () => {
   const folder = mkdtempSync(join(tmpdir(), "orrery-claim-"))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   cpSync(inputOf("plain-lesson"), folder, { recursive: true })
@@ -44,7 +43,7 @@ test("a claim that something is not simulated fails once its command works", () 
   expect(check(folder)).toMatchObject({ exitCode: 1, output: expect.stringContaining("Nodes may be simulated by now") })
 })
 
-test("requirements open together, and skipping them keeps those that are met", () => {
+test("requirements open together, and skipping them keeps those that are met @slow", () => {
   const lesson = readLesson(filesIn(inputOf("project")))
   assert("steps" in lesson)
   const [walk] = begin(lesson)

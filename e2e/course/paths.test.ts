@@ -1,4 +1,3 @@
-// @slow
 // Where the drills and the incidents stop. A cause that is no stop, such as a slow leak, has an empty list.
 import { readFileSync } from "node:fs"
 import { load } from "js-yaml"
@@ -51,7 +50,7 @@ function expectStops(broken: HeadlessCluster, repaired: HeadlessCluster, stops: 
 
 const withStops = (stops: Stops, id: string): boolean => (stops[id]?.length ?? 0) > 0
 
-test("every drill and every cause is listed", () => {
+test("every drill and every cause is listed @slow", () => {
   expect(Object.keys(expected.drills).toSorted()).toEqual(drills.toSorted())
   expect(Object.keys(expected.incidents).toSorted()).toEqual(catalogue.causes.map(({ id }) => id).toSorted())
 })
@@ -59,16 +58,19 @@ test("every drill and every cause is listed", () => {
 const stoppedDrills = drills.filter((name) => withStops(expected.drills, name))
 const stoppedCauses = catalogue.causes.filter(({ id }) => withStops(expected.incidents, id))
 
-test.each(sampleCases(stoppedDrills, 3))("the drill %s stops where it is listed, until it is solved", (name) => {
+test.each(sampleCases(stoppedDrills, 3))("the drill %s stops where it is listed, until it is solved @slow", (name) => {
   expectStops(...beforeAndAfterSolution(name), expected.drills[name])
 })
 
-test.for(sampleCases(stoppedCauses, 3))("the cause $id stops where it is listed, until it is repaired", (cause) => {
-  const plan = planIncident(catalogue, { edition: latestEdition, level: cause.level as Level, seed: 1 }, cause)
-  const generated = generateIncident(catalogue, plan)
-  const broken = openIncident(generated.files)
-  if (typeof broken === "string") expect.fail(broken)
-  const repaired = broken.fork()
-  expect(repairProblems(repaired, generated)).toEqual([])
-  expectStops(broken, repaired, expected.incidents[cause.id])
-})
+test.for(sampleCases(stoppedCauses, 3))(
+  "the cause $id stops where it is listed, until it is repaired @slow",
+  (cause) => {
+    const plan = planIncident(catalogue, { edition: latestEdition, level: cause.level as Level, seed: 1 }, cause)
+    const generated = generateIncident(catalogue, plan)
+    const broken = openIncident(generated.files)
+    if (typeof broken === "string") expect.fail(broken)
+    const repaired = broken.fork()
+    expect(repairProblems(repaired, generated)).toEqual([])
+    expectStops(broken, repaired, expected.incidents[cause.id])
+  },
+)

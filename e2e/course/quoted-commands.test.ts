@@ -1,4 +1,3 @@
-// @slow
 // No model solution runs the commands that hints and explanations quote within a sentence.
 import { expect, test } from "vitest"
 import { builtinLessons, filesIn } from "../../src/cli/lesson-folders.ts"
@@ -11,7 +10,7 @@ const files = Object.entries(filesIn(builtinLessons))
 const onLaptop = ["kubectl", "helm", "docker"]
 const onNode = ["kubeadm", "etcdctl", "etcdutl", "crictl", "systemctl"]
 
-test.each([...onLaptop, ...onNode])("%s has every subcommand and flag that the course quotes", (tool) => {
+test.each([...onLaptop, ...onNode])("%s has every subcommand and flag that the course quotes @slow", (tool) => {
   const host = onNode.includes(tool) ? "control-plane" : undefined
   const start = boot(defaultTopology)
   const quoted = new RegExp(`(?<=\`)${tool} [^\`\\n]+(?=\`)`, "g")

@@ -1,4 +1,3 @@
-// @slow
 // The zips in fixtures/ are made up, with file names as Moodle and Canvas write them. The hand-in files are from 0.2.0.
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
@@ -20,7 +19,7 @@ const [fixtures, released] = ["e2e/course/fixtures", "e2e/compat/0472ffac"]
 const sheetOf = (course: string, ...files: readonly string[]): Promise<ClassSheet> =>
   gradeClass(gradedCourse(readCourse(course)), files.flatMap(filesAt), inThisThread)
 
-test("a partly met project earns its part, and the met requirement is not listed as stuck", async () => {
+test("a partly met project earns its part, and the met requirement is not listed as stuck @slow", async () => {
   const { students, stuck } = await sheetOf(`${released}/course/10-launch`, `${released}/results/student.hand-in.json`)
   expect(students[0]?.work[0]).toMatchObject({ assignment: "launch", points: 1, pointsMax: 3, flags: [] })
   expect(stuck.filter(({ assignment }) => assignment === "launch").map(({ step }) => step)).toEqual(["three"])
@@ -29,7 +28,7 @@ test("a partly met project earns its part, and the met requirement is not listed
 test.each([
   ["before", []],
   ["after", ["the student's file shows the lesson completed before it had the task team, which does not count"]],
-])("a completed lesson has all its points %s a task is added", async (version, notes) => {
+])("a completed lesson has all its points %s a task is added @slow", async (version, notes) => {
   const { students, stuck } = await sheetOf(
     `${fixtures}/task-added/${version}`,
     `${fixtures}/task-added/student.hand-in.json`,
@@ -38,7 +37,7 @@ test.each([
   expect(stuck).toEqual([])
 })
 
-test("a word that is changed in a task's text changes nothing", async () => {
+test("a word that is changed in a task's text changes nothing @slow", async () => {
   const scenario = builtinScenario("practice-a7_pod-pending_rollback")!
   const tasks = (scenario.script.tasks ?? []).map((task) => ({ ...task, text: `Now: ${textAt(task, "text")}` }))
   const text = readFileSync(`${released}/results/practice.json`, "utf8")
@@ -54,7 +53,7 @@ test.each([
   ],
   [["canvas-text-entry"], { "Student A": false, studentb: true }],
   [["canvas-anonymous"], { "Anonymous Qw7Er": true, "Anonymous Xy3Zq (Student C)": false }],
-])("%j has these rows, flagged or not: %j", async (zips, rows) => {
+])("%j has these rows, flagged or not: %j @slow", async (zips, rows) => {
   const { students } = await sheetOf(`${fixtures}/task-added/after`, ...zips.map((name) => `${fixtures}/${name}.zip`))
   expect(students.map((row) => [labelOf(row), isFlagged(row)])).toEqual(Object.entries(rows))
 })
@@ -70,14 +69,14 @@ test.each([
   ["weight: 0.5, due: 2027-03-04", 33.3, true],
   ["weight: 0, due: 2027-03-06 09:00 +01:00", 0, true],
   ["due: 2027-03-06T09:00:00Z", 50, undefined],
-])("a lesson with {%s} gives a total of %d, and is late: %s", async (terms, total, isLate) => {
+])("a lesson with {%s} gives a total of %d, and is late: %s @slow", async (terms, total, isLate) => {
   const text = handIn("Ann", takeLesson(1, "b", 2)).replace('"doneAt":1', `"doneAt":${Date.parse("2027-03-06T08:30Z")}`)
   const { students } = await gradeClass(gradedCourse(courseWith(terms)), [{ file: "a.json", text }], inThisThread)
   expect([students[0]?.total, students[0]?.work[0]?.isLate]).toEqual([total, isLate])
 })
 
 test.each(["due: 2027-02-30", "due: 03/05/2027", "due: Friday", "weight: -1", "weight: 20%"])(
-  "{%s} is refused",
+  "{%s} is refused @slow",
   (terms) => {
     expect(courseWith(terms).problems).toMatchObject([
       { line: 2, message: expect.stringMatching(/^must be a (date|number)/) },
@@ -85,7 +84,7 @@ test.each(["due: 2027-02-30", "due: 03/05/2027", "due: Friday", "weight: -1", "w
   },
 )
 
-test("a result whose cluster was deleted earns nothing, and is noted", async () => {
+test("a result whose cluster was deleted earns nothing, and is noted @slow", async () => {
   const work = { lessons: {}, clusters: [], results: { quiz: { passed: true, points: 5, pointsMax: 5, endedAt: 1 } } }
   const { students } = await gradeClass(
     gradedCourse(courseWith("weight: 1")),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -26,7 +25,7 @@ const bank = loadBank()
 const seeds = Array.from({ length: 200 }, (_, seed) => seed)
 const alone = (id: string, seed: number) => generateTaskSet(bank, { kind: "practice", ids: [id], edition, seed })
 
-describe("the task bank", () => {
+describe("the task bank @slow", () => {
   test("has at least 100 tasks", () => {
     expect(bank.length).toBeGreaterThanOrEqual(100)
   })
@@ -80,7 +79,7 @@ describe("the task bank", () => {
   })
 })
 
-describe.each(examNames)("a generated %s exam", (exam) => {
+describe.each(examNames)("a generated %s exam @slow", (exam) => {
   const draws = seeds.map((seed) => drawTasks(bank, { kind: "exam", exam, edition, seed }))
 
   test("has the curriculum's weights for every seed", () => {
@@ -142,7 +141,7 @@ describe.each(examNames)("a generated %s exam", (exam) => {
   })
 })
 
-test("a released task whose title contradicted it is shown with today's title", () => {
+test("a released task whose title contradicted it is shown with today's title @slow", () => {
   const { scenario } = generateTaskSet(loadBank(1), {
     kind: "practice",
     ids: ["pod-anti-affinity"],
@@ -156,7 +155,7 @@ test("a released task whose title contradicted it is shown with today's title", 
   })
 })
 
-describe("the name of a task set", () => {
+describe("the name of a task set @slow", () => {
   test.each([...drawnSelections, { kind: "practice", ids: ["canary", "rollback"] } as const])(
     "is read back: %j",
     (selection) => {

@@ -1,4 +1,3 @@
-// @slow
 import { join } from "node:path"
 import { expect, test } from "vitest"
 import { misleads, stateDifference, verdictOf } from "./compare.ts"
@@ -9,7 +8,7 @@ import { readSession, seedsIn } from "./session.ts"
 const folder = join(import.meta.dirname, "recorded")
 const cluster = await bootCluster()
 
-test.each(seedsIn(folder))("no command of seed %i misleads", async (seed) => {
+test.each(seedsIn(folder))("no command of seed %i misleads @slow", async (seed) => {
   const session = readSession(folder, seed)
   const findings = await replay(cluster, session)
   const misleading = findings.filter(({ verdict }) => misleads[verdict])
@@ -31,20 +30,20 @@ test.each([
   [1, "invalid", 0, "created", "wrongly accepted"],
   [1, "unknown flag: --watch", 1, "the flag --watch is not simulated", "wrongly rejected"],
   [0, "", 1, "the flag --retries is not simulated", "not simulated"],
-] as const)("exit %i with %j against exit %i with %j: %s", (realExit, realText, exit, text, verdict) => {
+] as const)("exit %i with %j against exit %i with %j: %s @slow", (realExit, realText, exit, text, verdict) => {
   expect(verdictOf({ exit: realExit, text: realText }, { exit, text }, "same", true)).toBe(verdict)
 })
 
-test("a refusal misleads if the command changed an object", () => {
+test("a refusal misleads if the command changed an object @slow", () => {
   expect(verdictOf({ exit: 0, text: "" }, { exit: 1, text: "not simulated" }, "same", false)).toBe("other state")
 })
 
-test("two failures differ by their standard output", () => {
+test("two failures differ by their standard output @slow", () => {
   const real = { exit: 1, text: "+a", stdout: "+a" }
   expect(verdictOf(real, { exit: 1, text: "+b", stdout: "+b" }, "same", true)).toBe("other failure")
 })
 
-test("objects differ by their finalizers, but not by their UIDs", () => {
+test("objects differ by their finalizers, but not by their UIDs @slow", () => {
   const real = { kind: "Secret", metadata: { name: "a", uid: "1", finalizers: ["orphan"] } }
   expect(stateDifference([real], [{ kind: "Secret", metadata: { name: "a", uid: "2" } }])).toEqual([
     "- Secret/a.metadata.finalizers.0=orphan",
@@ -52,7 +51,7 @@ test("objects differ by their finalizers, but not by their UIDs", () => {
 })
 
 test.each(["get pods -show-labels", "get pods --server=other", "apply -f https://example.com/a", "apply -f ../a"])(
-  "the real kubectl is not given %s",
+  "the real kubectl is not given %s @slow",
   (line) => {
     expect(staysOnReference(line.split(" "))).toBe(false)
   },

@@ -1,4 +1,3 @@
-// @slow
 import { readdirSync, readFileSync } from "node:fs"
 import { join } from "node:path"
 import { assert, expect, test } from "vitest"
@@ -7,7 +6,7 @@ import { readScenarioFile } from "../../src/world/cluster/scenario-file.ts"
 
 const folder = join(import.meta.dirname, "../inputs/dynamics")
 
-test.each(readdirSync(folder))("%s meets its goals", (name) => {
+test.each(readdirSync(folder))("%s meets its goals @slow", (name) => {
   const read = readScenarioFile(readFileSync(join(folder, name), "utf8"), () => undefined)
   assert("scenario" in read)
   const { topology, script, seed } = read.scenario

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { throttledContainers } from "../../src/machine/containers/resources/throttled.ts"
 import { openCatalogue } from "../../src/messages/catalogue.ts"
@@ -52,7 +51,7 @@ function run(options: Parameters<typeof setupOf>[0], seed = 1) {
   return { ...flow, throughput, meanMillis: total / flow.answered / 1_000, isThrottled }
 }
 
-test.each([0.3, 0.6, 0.8])("at a load of %d, the mean wait is that of an M/D/1 queue", (load) => {
+test.each([0.3, 0.6, 0.8])("at a load of %d, the mean wait is that of an M/D/1 queue @slow", (load) => {
   const [serviceMillis, networkMillis] = [20, 20]
   const traffic = { rps: (load * 1_000) / serviceMillis }
   const options = { env: { CPU_MS: serviceMillis }, traffic, experiment: { duration: "3m" } }
@@ -70,7 +69,7 @@ test.each([
   [8, {}, 40],
   [8, { cpu: "1500m" }, 15],
   [1, { cpu: "500m" }, 5],
-])("%d threads with the limits %j on four CPUs finish %d tasks of 100 ms a second", (threads, limits, rate) => {
+])("%d threads with the limits %j on four CPUs finish %d tasks of 100 ms a second @slow", (threads, limits, rate) => {
   const env = { CPU_MS: 100, THREADS: threads }
   const { throughput } = run({
     env,
@@ -85,14 +84,14 @@ test.each([
   ["orrery.dev/server:1", "/", 20],
   ["nginxinc/nginx-unprivileged", "/", 20],
   ["orrery.dev/webhook", "/healthz", 10],
-])("with a hundredth of a CPU, %s answers %s about %d times a second", (image, path, rate) => {
+])("with a hundredth of a CPU, %s answers %s about %d times a second @slow", (image, path, rate) => {
   const container = { image, resources: { limits: { cpu: "10m" } } }
   const { throughput, isThrottled } = run({ env: { PORT: 8080 }, container, traffic: { rps: 30, path } })
   expect(throughput / rate).toBeCloseTo(1, 1)
   expect(isThrottled).toBe(true)
 })
 
-test("many threads are throttled at half of a limit that one thread never reaches", () => {
+test("many threads are throttled at half of a limit that one thread never reaches @slow", () => {
   const container = { resources: { limits: { cpu: "1" } } }
   const throttled = [1, 4].map((threads) => run({ env: { CPU_MS: 50, THREADS: threads }, container }).isThrottled)
   expect(throttled).toEqual([false, true])
@@ -105,7 +104,7 @@ test.each([
   [6, { LATENCY_MS: 3_000, CAPACITY: 5 }, true],
   [5, { CPU_MS: 200 }, false],
   [5, { CPU_MS: 200, THREADS: 1 }, true],
-])("on profile %d with %j, the liveness probe fails: %s", (profile, env, fails) => {
+])("on profile %d with %j, the liveness probe fails: %s @slow", (profile, env, fails) => {
   const container = { livenessProbe: { httpGet: { path: "/healthz", port: 8080 }, periodSeconds: 2 } }
   const { history } = runExperiment(
     setupOf({ cluster: { profile }, env: { ...env, HEALTH_PATH: "/healthz" }, container }),
@@ -118,19 +117,22 @@ test.each([
   ["5s", 3, 2],
   ["5s", 7, 0],
   ["0s", 2, 0],
-])("with a routing delay of %s and a preStop sleep of %d s, requests fail for about %d s", (routing, sleep, lost) => {
-  const { failed } = run({
-    cluster: { delays: { routing } },
-    container: { lifecycle: { preStop: { sleep: { seconds: sleep } } } },
-    traffic: { arrivals: "even", timeout: "2s" },
-    spec: { timeline: [{ name: "release", at: "10s", do: { kubectl: "set env deployment/web VERSION=2" } }] },
-  })
-  expect(failed / 10).toBeGreaterThanOrEqual(lost * 0.9)
-  // kube-proxy writes its rules at most once a second.
-  expect(failed / 10).toBeLessThanOrEqual(lost && lost + 1.1)
-})
+])(
+  "with a routing delay of %s and a preStop sleep of %d s, requests fail for about %d s @slow",
+  (routing, sleep, lost) => {
+    const { failed } = run({
+      cluster: { delays: { routing } },
+      container: { lifecycle: { preStop: { sleep: { seconds: sleep } } } },
+      traffic: { arrivals: "even", timeout: "2s" },
+      spec: { timeline: [{ name: "release", at: "10s", do: { kubectl: "set env deployment/web VERSION=2" } }] },
+    })
+    expect(failed / 10).toBeGreaterThanOrEqual(lost * 0.9)
+    // kube-proxy writes its rules at most once a second.
+    expect(failed / 10).toBeLessThanOrEqual(lost && lost + 1.1)
+  },
+)
 
-test("a run's result counts retries, and says what a percentile leaves out", () => {
+test("a run's result counts retries, and says what a percentile leaves out @slow", () => {
   const readouts = ["p99", "sent"].map((label) => ({ label, value: `traffic('users').${label}` }))
   const setup = setupOf({ env: { FAIL_PERCENT: 50 }, traffic: { retry: { tries: 2 } }, experiment: { readouts } })
   expect(runResultsText(runExperiment(setup))).toMatch(

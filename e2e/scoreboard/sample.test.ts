@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { readQuickJs } from "../../src/cli/quickjs.ts"
 import { provideQuickJs } from "../../src/machine/javascript/binary.ts"
@@ -11,7 +10,7 @@ import { score, type Scored } from "./score.ts"
 const seed = 1
 const size = 27
 
-test("no mistake in a sample of the scoreboard gets a false message, and most are named", async () => {
+test("no mistake in a sample of the scoreboard gets a false message, and most are named @slow", async () => {
   provideQuickJs(readQuickJs)
   const tasks = courseTasks()
   const failed: Scored[] = []

@@ -1,4 +1,3 @@
-// @slow
 // Leaves screenshots in e2e/output/sites/.
 import { readFileSync } from "node:fs"
 import { expect, test, type Page } from "@playwright/test"

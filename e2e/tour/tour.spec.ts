@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "@playwright/test"
 import { sampleCases } from "../../src/dev/testing/sample-cases.ts"
 import { timeout } from "../support/timeout.ts"
@@ -17,7 +16,7 @@ const longTours = tours.filter(({ translated }) => !translated)
 
 for (const { size, entry, translated } of [...slowTours, ...sampleCases(longTours, 3)]) {
   const title = `the tour of ${entry.id} on a ${size}${translated ? ", translated" : " @long"}`
-  test(title, async ({ browser, baseURL }) => {
+  test(`${title} @slow`, async ({ browser, baseURL }) => {
     test.setTimeout(timeout(900))
     const { folder, violations } = await tour(browser, entry, { baseURL: baseURL ?? "", size, translated })
     expect(violations, `see ${folder}/index.html`).toEqual([])

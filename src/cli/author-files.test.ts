@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -48,7 +47,7 @@ async function run(line: string, files: Readonly<Record<string, string | Buffer>
   return [code, spies.flatMap((spy) => spy.mock.calls).join("\n")]
 }
 
-test("a lesson with CRLF passes its check", async () => {
+test("a lesson with CRLF passes its check @slow", async () => {
   const [code] = await run("lesson check DIR", {
     "lesson.md": lesson.replaceAll("\n", "\r\n"),
     "solve.txt": "follow\r\n",

@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
@@ -32,7 +31,7 @@ test.each([
   ["lab-answer-yes", 0, `? step1        this command ${didNotEnd}\n      yes`],
   ["endless-verify", 1, `✗ step1        v.sh ${didNotEnd}`],
   ["lab-installs-helm", 0, "✓ intro        runs, and has no verify script\n  ✓ step1"],
-])("the lab %s gets a verdict", async (name, code, text) => {
+])("the lab %s gets a verdict @slow", async (name, code, text) => {
   const folder = join(import.meta.dirname, "../../e2e/inputs/labs", name)
   expect(await run(lessonCommand, "check", folder)).toEqual({ code, output: expect.stringContaining(text) })
 })
@@ -58,11 +57,11 @@ test.each([
   ["a loop in a container", { "one.md": `\`${inPod} yes\`{{exec}} \`touch done\`{{exec}}` }, 0, "p -- yes\n  ✓"],
   ["a solution", { "solutions/one.sh": "cat /dev/urandom > /dev/null" }, 1, "cat /dev/urandom"],
   ["a loop that sleeps", { "setup.sh": "while true; do date; sleep 0.1; done &" }, 0, "✓"],
-])("a lab with %s", async (_, files, code, text) => {
+])("a lab with %s @slow", async (_, files, code, text) => {
   expect(await run(lessonCommand, "check", labOf(files))).toEqual({ code, output: expect.stringContaining(text) })
 })
 
-test("a lesson's check names the command of its solution", async () => {
+test("a lesson's check names the command of its solution @slow", async () => {
   const folder = folderOf({
     "lesson.md": `---\nid: a\ntitle: A\nminutes: 1\ngoal: {id: made, expect: "exists('ConfigMap', 'a')"}\n---\n:::check{goal="made"}\nMake it.\n:::\n`,
     "solve.txt": "$ until kubectl get configmap a; do :; done\n",

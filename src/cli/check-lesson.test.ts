@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -82,7 +81,7 @@ test.each([
   expect(check(text.replace(right, wrong))).toEqual({ exit, output: expect.stringContaining(message) })
 })
 
-test("a Killercoda lab is checked with the commands in its text", () => {
+test("a Killercoda lab is checked with the commands in its text @slow", () => {
   const log = vi.spyOn(console, "log").mockImplementation(() => undefined)
   onTestFinished(() => void vi.restoreAllMocks())
   expect(checkLesson(join(import.meta.dirname, "../../e2e/inputs/authoring/killercoda"), { seeds: 1 })).toBe(0)

@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -42,7 +41,7 @@ function check(files: Record<string, string>, options: Partial<CheckOptions> = {
 
 const clean = { exit: 0, warnings: "" }
 
-test("a needed command outside the tasks is a warning at the task, and keeps the exit code", () => {
+test("a needed command outside the tasks is a warning at the task, and keeps the exit code @slow", () => {
   expect(check({ "lesson.md": lesson(create + task(label)) }, {})).toEqual({
     exit: 0,
     warnings: expect.stringContaining("lesson.md:16: warning: a learner who skips the code outside tasks is stuck"),
@@ -66,7 +65,7 @@ test("a rewind lands after the task's set-up, from a link and in an attempt", ()
   expect(check(files, { only: ["literal", "solve-2.txt"] })).toEqual(clean)
 })
 
-test("a link to before what the task needs is reported", () => {
+test("a link to before what the task needs is reported @slow", () => {
   const body = `::mark{#early}\n${create}${task(`[Rewind](#early)\n${label}`)}`
   expect(check({ "lesson.md": lesson(body) }).warnings).toContain("a learner who rewinds to #early is stuck")
 })

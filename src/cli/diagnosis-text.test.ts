@@ -1,4 +1,3 @@
-// @slow
 // Each cause is created in a namespace of its own, in one real cluster.
 import { beforeAll, describe, expect, test } from "vitest"
 import type { JsonObject } from "../core/base/json.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { assert, expect, test } from "vitest"
 import { openCatalogue } from "../messages/catalogue.ts"
@@ -47,7 +46,7 @@ function expectNoResult(result: AuthorRun, problem: string): void {
   expect(runResultsText(result)).toMatch(/^No result/)
 }
 
-test("a run that a limit has stopped has no result", () => expectNoResult(run(), "at most 200 Pods"))
+test("a run that a limit has stopped has no result @slow", () => expectNoResult(run(), "at most 200 Pods"))
 
 test("a run whose step has failed has no result, unless the step may fail", () => {
   const command = "rollout restart deployment/wbe"
@@ -61,7 +60,7 @@ test("a run whose step has failed has no result, unless the step may fail", () =
 test("a run whose fault has no target has no result", () =>
   expectNoResult(run(...small, ["selector: app=web", "selector: app=wbe"]), "the target matches nothing"))
 
-test("a run without requests has no count of failures, no rate and no percentile", () => {
+test("a run without requests has no count of failures, no rate and no percentile @slow", () => {
   expect(
     run(...small, ["rps: 4", "rps: 1"], [/at: 5s.*/, "at: 0s, do: {traffic: {name: users, rps: 0}}}"]),
   ).toMatchObject({

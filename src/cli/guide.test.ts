@@ -1,4 +1,3 @@
-// @slow
 import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { dirname, join } from "node:path"
@@ -56,13 +55,13 @@ it("the instructor's course passes its check with the added week @long", async (
   expect(printed.at(-1)).toBe("7 of 7 assignments passed")
 }, 300_000)
 
-it("the index with every kind of item can be drawn", async () => {
+it("the index with every kind of item can be drawn @slow", async () => {
   await expectExitCode(0, "course new ../term")
   write("term/index.yaml", blocks("assembling", "yaml")[0])
   await expectExitCode(0, "course draw ../term Ada")
 })
 
-it("the author's lesson passes its check until its goal is changed", async () => {
+it("the author's lesson passes its check until its goal is changed @slow", async () => {
   const [create, check] = commandLines("authoring")
   await expectExitCode(0, create)
   await expectExitCode(0, check)
@@ -72,20 +71,20 @@ it("the author's lesson passes its check until its goal is changed", async () =>
   await expectExitCode(1, `${check} --only solve.txt`)
 }, 300_000)
 
-it("the contributor's case passes until its expectation is changed", () => {
+it("the contributor's case passes until its expectation is changed @slow", () => {
   const [session = ""] = blocks("contributing", "text")
   expect(runCase(session)).toEqual([])
   expect(runCase(session.replace("2/2", "3/3"))).toHaveLength(1)
 })
 
-it("the example scenarios fail without action and pass with their solutions", async () => {
+it("the example scenarios fail without action and pass with their solutions @slow", async () => {
   for (const { name, text } of examplesIn(readPage("scenarios"))) if (name !== "") write(name, text)
   const lines = commandLines("scenarios")
   expect(lines.length).toBeGreaterThan(2)
   for (const line of lines) await expectExitCode(line.includes("--with") ? 0 : 1, line)
 }, 300_000)
 
-it("the example lesson passes its check with the example attempts", async () => {
+it("the example lesson passes its check with the example attempts @slow", async () => {
   const [solution, mistake] = blocks("lessons", "text")
   write("replicas/lesson.md", blocks("lessons", "markdown")[0])
   write("replicas/start/web.yaml", examplesIn(readPage("scenarios")).find(({ name }) => name === "web.yaml")?.text)

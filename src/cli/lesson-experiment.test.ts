@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -38,7 +37,7 @@ function check(files: Files): readonly [code: number, output: string] {
   return [checkLesson(folder, { seeds: 1 }), lines.join("\n")]
 }
 
-test("the check solves an experiment, and doing nothing does not", () => {
+test("the check solves an experiment, and doing nothing does not @slow", () => {
   expect(check(experimentLesson)).toEqual([0, expect.stringMatching(/✓ doing nothing.*✓ solve.txt.*✓ size.yaml/s)])
 })
 
@@ -48,7 +47,7 @@ test.each([
   ["size.yaml", "solution: {replicas: 3}", "", 2, "needs a solution"],
   ["size.yaml", "replicas: 3", "replicas: 7", 2, "size.yaml:12: spec.experiment.solution: replicas must be one of"],
   ["size.yaml", "replicas: 3", "replicas: 2", 1, "size.yaml:8: spec.experiment: experiment.solution does not meet"],
-] as const)("the check refuses %s with %j changed to %j", (file, from, to, code, message) => {
+] as const)("the check refuses %s with %j changed to %j @slow", (file, from, to, code, message) => {
   expect(check(edited(file, from, to))).toEqual([code, expect.stringContaining(message)])
 })
 

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { readRecorded } from "./recorded.ts"
 

@@ -1,4 +1,3 @@
-// @slow
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"
 import { filesIn, libraryIn } from "../tooling/site/course.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import type { Micros } from "../core/base/time.ts"
 import { decodeLink } from "../worker/history/link.ts"
@@ -161,7 +160,7 @@ test("a fault in a fork breaks requests there only, until it ends", async () => 
   expect((await fork.request(`${url}missing?a=1&b='`)).status).toBe(404)
 })
 
-test("a link replays to the same objects, whether or not they were watched", async () => {
+test("a link replays to the same objects, whether or not they were watched @slow", async () => {
   const [cluster, watched] = [await withWeb(), await withWeb()]
   watched.watch("pods", () => undefined, { namespace: "*" })
   for (const each of [cluster, watched]) {

@@ -1,4 +1,3 @@
-// @slow
 // The published types are written out, so that they import nothing. This file ties them to the schemas that check
 // arguments at run time, and to the manual.
 import { spawnSync } from "node:child_process"
@@ -112,7 +111,7 @@ test("the manual's examples and tables agree with the published types", () => {
   expect(compilation).toMatchObject({ stdout: "", status: 0 })
 })
 
-test("options that compile are still checked against each other", async () => {
+test("options that compile are still checked against each other @slow", async () => {
   await expect(outputOf("options")).rejects.toThrow("options.etcd: 3 members need one control plane node each")
 })
 

@@ -1,4 +1,3 @@
-// @slow
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../core/base/time.ts"
@@ -95,7 +94,7 @@ describe("decision messages", () => {
     expect(messageProblems(evidence)).toEqual([])
   })
 
-  it("match the expected wording", () => {
+  it("match the expected wording @slow", () => {
     const lab = new Lab(1, { nodes: 2, profile: 1 })
     const witness = new EventRecorder(lab.world)
     lab.request("POST", "/apis/apps/v1/namespaces/default/deployments", nginx("nginx:1.27", 2))

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../core/base/json.ts"
 import { viewHosts } from "../worker/observers/host-view.ts"
@@ -43,7 +42,7 @@ const service: JsonObject = {
 }
 
 describe("why", () => {
-  it("explains the replacement of a deleted Pod", () => {
+  it("explains the replacement of a deleted Pod @slow", () => {
     expect(
       explanationsOf(
         { web: deployment("web") },
@@ -74,7 +73,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a Pod evicted after its machine crashed", () => {
+  it("explains a Pod evicted after its machine crashed @slow", () => {
     const tolerations = ["not-ready", "unreachable"].map((key) => ({
       key: `node.kubernetes.io/${key}`,
       operator: "Exists",
@@ -149,7 +148,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a Pod that is Pending because no node has enough cpu", () => {
+  it("explains a Pod that is Pending because no node has enough cpu @slow", () => {
     expect(
       explanationsOf(
         { big: deployment("big", { replicas: 1, container: { resources: { requests: { cpu: "6" } } } }) },
@@ -197,7 +196,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a Pod that is Pending because the only node that it selects is cordoned", () => {
+  it("explains a Pod that is Pending because the only node that it selects is cordoned @slow", () => {
     expect(
       explanationsOf(
         { web: deployment("web", { replicas: 1, pod: { nodeSelector: { "kubernetes.io/hostname": "node-1" } } }) },
@@ -231,7 +230,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a misspelled image", () => {
+  it("explains a misspelled image @slow", () => {
     expect(
       explanationsOf(
         { web: deployment("web", { replicas: 1, container: { image: "ngnix:1.27" } }) },
@@ -268,7 +267,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a crash loop", () => {
+  it("explains a crash loop @slow", () => {
     expect(
       explanationsOf(
         {
@@ -311,7 +310,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a stuck rollout", () => {
+  it("explains a stuck rollout @slow", () => {
     expect(
       explanationsOf(
         { web: deployment("web", { spec: { progressDeadlineSeconds: 30 } }) },
@@ -345,7 +344,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains an endpoint that is not ready", () => {
+  it("explains an endpoint that is not ready @slow", () => {
     expect(
       explanationsOf(
         {
@@ -405,7 +404,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains a namespace stuck in Terminating", () => {
+  it("explains a namespace stuck in Terminating @slow", () => {
     const held = {
       apiVersion: "v1",
       kind: "ConfigMap",
@@ -453,7 +452,7 @@ describe("why", () => {
     `)
   })
 
-  it("explains the controller manager regaining leadership after a restart", () => {
+  it("explains the controller manager regaining leadership after a restart @slow", () => {
     expect(
       explanationsOf(
         {},

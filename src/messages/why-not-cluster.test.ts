@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { viewHosts } from "../worker/observers/host-view.ts"
 import { minutes, seconds } from "../core/base/time.ts"
@@ -37,7 +36,7 @@ const big = {
 }
 const pods = "/api/v1/namespaces/default/pods"
 
-test("an oversized Pod gets the scheduler's summary, and each node's rejection with its plugin", () => {
+test("an oversized Pod gets the scheduler's summary, and each node's rejection with its plugin @slow", () => {
   const lab = new Lab()
   lab.request("POST", pods, big)
   lab.run(seconds(3))

@@ -1,4 +1,3 @@
-// @slow
 import { spawnSync } from "node:child_process"
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -139,7 +138,7 @@ test("lint names the standard term for an invented one, except in properties and
   ])
 })
 
-test("the import rules reject upward, sideways, circular and unknown imports, including type imports", () => {
+test("the import rules reject upward, sideways, circular and unknown imports, including type imports @slow", () => {
   const imports: [from: string, to: string, ...brokenRules: string[]][] = [
     ["commands/kubectl/get.ts", "kubernetes/etcd/member.ts", "only-apiserver-imports-etcd"],
     ["commands/kubectl/get.ts", "kubernetes/kubelet/kubelet.ts", "clients-use-the-network"],

@@ -11,9 +11,10 @@ import { check } from "./check.ts"
 import { shareCompileCache } from "./compile-cache.ts"
 import { generate } from "./generate/generate.ts"
 import { explainSkipped } from "./skipped-tests.ts"
+import { filesIn, filesWithSlowTests, testFiles } from "./test-files.ts"
 import { durationsToStore, sampleFiles } from "./test-sample.ts"
 import { runPlaywright, runVitest, type Results, type Selection } from "./test-suites.ts"
-import { filesIn, filesWithSlowTests, seed, testFiles } from "./test-tiers.ts"
+import { seed } from "./test-tiers.ts"
 
 const { all, sample, shard } = parseArgs({
   options: { all: { type: "boolean" }, sample: { type: "boolean" }, shard: { type: "string" } },
@@ -21,17 +22,20 @@ const { all, sample, shard } = parseArgs({
 if (sample && (all || shard)) throw new Error("Use --sample without --all and --shard.")
 const tier = all || sample ? "slow" : "quick"
 
-/** The files with uncommitted changes, and those of the last commit. Empty outside a repository. */
+const recentCommits = 20
+
+/** The files with uncommitted changes, and then those of the recent commits. Empty outside a repository. */
 function changedFiles(): readonly string[] {
   const git = (...args: string[]): string[] => spawnSync("git", args, { encoding: "utf8" }).stdout?.match(/.+/g) ?? []
-  return [...git("diff", "--name-only", "HEAD~"), ...git("ls-files", "--others", "--exclude-standard")]
+  const uncommitted = [...git("diff", "--name-only", "HEAD"), ...git("ls-files", "--others", "--exclude-standard")]
+  return [...new Set([...uncommitted, ...git("log", `-${recentCommits}`, "--name-only", "--format=")])]
 }
 
 /** What to run, and a note on what that leaves out. */
 function plan(): { readonly selections: readonly Selection[]; readonly note?: string } {
   if (!sample) return { selections: [{ tier, shard }] }
   const candidates = filesWithSlowTests()
-  const sampled = sampleFiles(candidates, { seed, durations, changed: changedFiles() })
+  const sampled = sampleFiles(candidates, filesIn("slow", testFiles), { seed, durations, changed: changedFiles() })
   const leftOut = candidates.filter((path) => !sampled.includes(path))
   writeFileSync("e2e/output/left-out.txt", `${leftOut.toSorted().join("\n")}\n`)
   return {

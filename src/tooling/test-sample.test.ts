@@ -1,10 +1,10 @@
-import { expect, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import durations from "../../config/test-durations.json" with { type: "json" }
 import { alwaysSampled, budgetSeconds, durationsToStore, sampleFiles, secondsOf } from "./test-sample.ts"
-import { filesWithSlowTests } from "./test-tiers.ts"
+import { filesWithSlowTests } from "./test-files.ts"
 
 const files = filesWithSlowTests()
-const samples = Array.from({ length: 300 }, (_, seed) => sampleFiles(files, { seed, durations, changed: [] }))
+const samples = Array.from({ length: 300 }, (_, seed) => sampleFiles(files, files, { seed, durations, changed: [] }))
 
 test("every sample has the fixed files, and fills the budget without exceeding it", () => {
   for (const sample of samples) {
@@ -22,16 +22,34 @@ test("every file with slow tests is in some sample", () => {
 })
 
 test("a seed chooses the same files, in whatever order the system lists them", () => {
-  expect(sampleFiles(files.toReversed(), { seed: 7, durations, changed: [] })).toEqual(samples[7])
+  expect(sampleFiles(files.toReversed(), files, { seed: 7, durations, changed: [] })).toEqual(samples[7])
 })
 
-test("a changed test and the tests beside a change come first, but leave room for others", () => {
+describe("after a change", () => {
   const testsIn = (folder: string, length: number) => Array.from({ length }, (_, i) => `${folder}/${i}.test.ts`)
-  const all = [...testsIn("near", 20), ...testsIn("far", 2_000)]
-  const quarters = Object.fromEntries(all.map((path) => [path, budgetSeconds / 4]))
-  const sampleAfter = (path: string) => sampleFiles(all, { seed: 1, durations: quarters, changed: [path] })
-  expect(sampleAfter("near/code.ts").map((path) => path.split("/")[0])).toEqual(["far", "far", "near", "near"])
-  expect(sampleAfter("far/5.test.ts")).toContain("far/5.test.ts")
+  const near = testsIn("src/near", 6)
+  const slow = [
+    ...near,
+    ...testsIn("src/far", 2_000),
+    ...["share", "quiz", "exam"].map((name) => `e2e/${name}.spec.ts`),
+  ]
+  const quarters = Object.fromEntries(slow.map((path) => [path, budgetSeconds / 4]))
+  const sampleAfter = (...changed: string[]) =>
+    sampleFiles(slow, [...slow, "src/near/quick/code.test.ts"], { seed: 1, durations: quarters, changed })
+
+  test("every test beside it runs, even beyond the budget", () => {
+    expect(sampleAfter("src/near/code.ts")).toEqual(near)
+  })
+
+  test("the tests of the folder above run if its own folder has none", () => {
+    expect(sampleAfter("src/near/untested/code.ts")).toEqual(near)
+    expect(sampleAfter("src/near/quick/code.ts")).toEqual(sampleAfter())
+  })
+
+  test("browser tests that are named after it get half of the budget, latest change first", () => {
+    const sample = sampleAfter("src/ui/share/panel.tsx", "e2e/quiz.spec.ts", "src/ui/exam.tsx", "src/near/code.ts")
+    expect(sample).toEqual(["e2e/quiz.spec.ts", "e2e/share.spec.ts", ...near])
+  })
 })
 
 test("stored durations are sorted and rounded up, and omit short unit tests", () => {

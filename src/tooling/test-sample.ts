@@ -1,5 +1,6 @@
 // Chooses the files whose slow tests `npm test -- --sample` runs. The choice depends on stored durations and never on a
 // clock, so a seed chooses the same files on every machine, and every seed takes about as long.
+import { basename, dirname } from "node:path/posix"
 import { Picker } from "../teaching/practice/picker.ts"
 
 /** Seconds on one worker, by the path of a test file. */
@@ -25,7 +26,7 @@ export const alwaysSampled: readonly string[] = [
   "e2e/scoreboard/sample.test.ts",
 ]
 
-/** The total duration of a sample's other files. Two workers take half as long. */
+/** The duration of a sample's other files, which only the tests beside a change may exceed. Two workers take half. */
 export const budgetSeconds = 700
 
 /** Shorter unit tests are not stored, so that the list seldom changes. */
@@ -45,15 +46,34 @@ export function durationsToStore(measured: Durations): Durations {
 export interface SampleOptions {
   readonly seed: number
   readonly durations: Durations
-  /** The paths of the files that were changed last. */
+  /** The paths of the files that were changed recently, latest first. */
   readonly changed: readonly string[]
 }
 
-const folderOf = (path: string): string => path.slice(0, path.lastIndexOf("/") + 1)
+/** The tests in the folder of a source file or, if it has none, in the nearest folder above it that has some. */
+function testsBeside(path: string, tests: ReadonlyMap<string, readonly string[]>): readonly string[] {
+  if (!path.startsWith("src/")) return []
+  const folder = dirname(path)
+  return tests.get(folder) ?? testsBeside(folder, tests)
+}
 
-/** Changed tests, and then tests beside changed files, get up to half of the budget. The seed chooses the rest. */
-export function sampleFiles(files: readonly string[], { seed, durations, changed }: SampleOptions): readonly string[] {
-  const chosen = new Set(files.filter((path) => alwaysSampled.includes(path)))
+/** `e2e/share.spec.ts` is named after `src/ui/learning/share/share-panel.tsx`, and after itself. */
+function isNamedAfter(test: string, path: string): boolean {
+  const [subject] = basename(test).split(".")
+  return path === test || (path.startsWith("src/") && path.split(/[/.]/).some((name) => name === subject))
+}
+
+/**
+ * Chooses among `slowFiles`, which are those of `allFiles` that have slow tests. The unit tests beside a changed source
+ * file always run. The tests of the whole product that are named after one get up to half of the budget. The seed fills
+ * what is left.
+ */
+export function sampleFiles(
+  slowFiles: readonly string[],
+  allFiles: readonly string[],
+  { seed, durations, changed }: SampleOptions,
+): readonly string[] {
+  const chosen = new Set(slowFiles.filter((path) => alwaysSampled.includes(path)))
   let spentSeconds = 0
   function fill(candidates: readonly string[], limitSeconds: number): void {
     for (const path of candidates) {
@@ -64,11 +84,16 @@ export function sampleFiles(files: readonly string[], { seed, durations, changed
     }
   }
 
-  const shuffled = new Picker(seed, "test files").shuffled(files.toSorted())
-  const changedFolders = new Set(changed.map(folderOf))
-  const edited = shuffled.filter((path) => changed.includes(path))
-  const nearby = shuffled.filter((path) => changedFolders.has(folderOf(path)))
-  fill([...edited, ...nearby], budgetSeconds / 2)
+  const shuffled = new Picker(seed, "test files").shuffled(slowFiles.toSorted())
+  const wholeProduct = shuffled.filter((path) => path.startsWith("e2e/"))
+  const named = changed.flatMap((path) => wholeProduct.filter((test) => isNamedAfter(test, path)))
+  const byFolder = Map.groupBy(allFiles, dirname)
+  const beside = new Set(changed.flatMap((path) => testsBeside(path, byFolder)))
+  fill(named, budgetSeconds / 2)
+  fill(
+    shuffled.filter((path) => beside.has(path)),
+    Infinity,
+  )
   fill(shuffled, budgetSeconds)
   return [...chosen].toSorted()
 }

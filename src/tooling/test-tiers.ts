@@ -1,13 +1,12 @@
-// Decides which tests a run includes. The tag `@slow` or `@long` at the end of a title puts a test in that tier, and a
-// comment with the tag on the first line does so for a whole file. Tests without a tag are quick.
-import { globSync, readFileSync } from "node:fs"
+// Decides which tests a run includes. The tag `@slow` or `@long` at the end of a title puts a test in that tier. Tests
+// without a tag are quick.
 
 /** For `npm test`, `npm test -- --all` and `npm run test:long`. A run of one tier includes the earlier ones. */
 const tiers = ["quick", "slow", "long"] as const
 
 export type Tier = (typeof tiers)[number]
 
-function tierNamed(name: string, source: string): Tier {
+export function tierNamed(name: string, source: string): Tier {
   const tier = tiers.find((each) => each === name)
   if (!tier) throw new Error(`${source} names the tier "${name}". Use one of: ${tiers.join(", ")}.`)
   return tier
@@ -32,32 +31,7 @@ if (hasTitleFilter(process.argv)) process.env["ORRERY_TEST_EVERY_CASE"] ??= "1"
 /** Whether long tests that repeat one check take all their cases, instead of a sample. */
 export const runsEveryCase: boolean = currentTier === "long" && process.env["ORRERY_TEST_EVERY_CASE"] === "1"
 
-const tiersAfter = (tier: Tier): readonly Tier[] => tiers.slice(tiers.indexOf(tier) + 1)
-
-function tierOfFile(path: string): Tier {
-  const tag = /^\/\/ @(\w+)\s/.exec(readFileSync(path, "utf8"))?.[1]
-  return tierNamed(tag ?? "quick", path)
-}
-
-/** The files that match a glob and that a run of the tier loads. The paths have forward slashes on every system. */
-export const filesIn = (tier: Tier, glob: string): string[] =>
-  globSync(glob, { exclude: ["e2e/output", "**/node_modules"] })
-    .filter((path) => !tiersAfter(tier).includes(tierOfFile(path)))
-    .map((path) => path.replaceAll("\\", "/"))
-
-export const testFiles = "{src,e2e}/**/*.{test,spec}.{ts,tsx}"
-
-export const filesWithSlowTests = (glob: string = testFiles): string[] =>
-  filesIn("slow", glob).filter((path) => / @slow\b/.test(readFileSync(path, "utf8")))
-
-/** The files that this run loads. `npm test -- --sample` narrows them to a list, which is too long for a command line. */
-export function filesToRun(glob: string): string[] {
-  const files = filesIn(currentTier, glob)
-  const listPath = process.env["ORRERY_TEST_LIST"]
-  if (!listPath) return files
-  const listed = new Set(readFileSync(listPath, "utf8").split("\n"))
-  return files.filter((path) => listed.has(path))
-}
+export const tiersAfter = (tier: Tier): readonly Tier[] => tiers.slice(tiers.indexOf(tier) + 1)
 
 /** Matches the full titles of the tests that a run of the tier includes. */
 export function titlesIn(tier: Tier): RegExp {

@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { afterAll, beforeEach, expect, test, vi } from "vitest"
 import { tmpdir } from "node:os"
@@ -36,7 +35,7 @@ test("the guide's commands work, and write the essay's preview @long", async () 
   expect(readFileSync(join(folder, "period.json"), "utf8")).toBe(readFileSync("public/rollout/period.json", "utf8"))
 })
 
-test("scenario run --json has the same history as the experiment", async () => {
+test("scenario run --json has the same history as the experiment @slow", async () => {
   await run("run period.yaml --json")
   const { history } = JSON.parse(output)
   output = ""
@@ -56,7 +55,7 @@ test.each([
   ["preview wide.yaml --out wide.html", "201 combinations, which is more than 200"],
 ])("refuses %s", (line, message) => expect(run(line)).rejects.toThrow(message))
 
-test("the choice 1.30 keeps its digits in the manifest, and stays a number in the JSON", async () => {
+test("the choice 1.30 keeps its digits in the manifest, and stays a number in the JSON @slow", async () => {
   await experimentCommand.run(["run", "e2e/inputs/experiments/tag.yaml", "--set", "version=1.30", "--json"])
   expect(JSON.parse(output)).toMatchObject({ values: { version: 1.3 }, readouts: [{ value: "nginx:1.30" }] })
 })

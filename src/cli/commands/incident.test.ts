@@ -1,4 +1,3 @@
-// @slow
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -24,7 +23,7 @@ afterEach(() => {
 const incident = (...args: readonly string[]) =>
   reportingErrors("incident", () => incidentCommand.run(["--edition", "2", ...args]))
 
-test("writes a scenario that its solution passes, and names the causes only in the JSON", async () => {
+test("writes a scenario that its solution passes, and names the causes only in the JSON @slow", async () => {
   expect(await incident("--seed", "7", "--level", "1", "--out", folder)).toBe(0)
   const [printed = ""] = output.splice(0)
   await incident("--seed", "7", "--level", "1", "--out", folder, "--json")
@@ -35,7 +34,7 @@ test("writes a scenario that its solution passes, and names the causes only in t
   expect(await scenarioCommand.run(["run", scenario, "--with", solution])).toBe(0)
 })
 
-test("checks an instructor's own cause, and reports a command that fails", async () => {
+test("checks an instructor's own cause, and reports a command that fails @slow", async () => {
   const builtin = readFileSync(
     join(builtinLessons, "practice/incidents/causes/scheduling/untolerated-taint.yaml"),
     "utf8",

@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -12,7 +11,7 @@ import { lessonCommand } from "./lesson.ts"
 
 const lessons = fileURLToPath(new URL("../../../lessons", import.meta.url))
 
-test("applies a fault or machine action in a learner script, or reports why it cannot", () => {
+test("applies a fault or machine action in a learner script, or reports why it cannot @slow", () => {
   const files = filesIn(join(lessons, "template"))
   const lesson = readLesson(files)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))

@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -33,7 +32,7 @@ async function run(...args: readonly string[]): Promise<{ readonly code: number;
   return { code, told: JSON.parse(output.join("\n")) as Report }
 }
 
-it("exits with 1 when a goal fails, and with 0 when a solution meets the goals", async () => {
+it("exits with 1 when a goal fails, and with 0 when a solution meets the goals @slow", async () => {
   const nothing = await run(pathOf("bad-release.yaml"), "--seeds", "2")
   expect(nothing.code).toBe(1)
   expect(nothing.told.verdicts.map(({ verdict }) => verdict)).toEqual(["failed", "failed"])
@@ -42,7 +41,7 @@ it("exits with 1 when a goal fails, and with 0 when a solution meets the goals",
   expect({ code: solved.code, why: solved.told.verdicts.map(({ why }) => why) }).toEqual({ code: 0, why: ["", ""] })
 })
 
-it("gives a failing seed a link to the time at which its goal failed", async () => {
+it("gives a failing seed a link to the time at which its goal failed @slow", async () => {
   const { told: report } = await run(pathOf("zone-loss.yaml"), "--from", "7")
   const recorded = await readRecorded(report.verdicts[0]?.link ?? "")
   if (!recorded.ok) throw new Error(recorded.error)

@@ -1,4 +1,3 @@
-// @slow
 import { spawn, type ChildProcess } from "node:child_process"
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { createServer, type AddressInfo } from "node:net"
@@ -56,7 +55,7 @@ itWithSignals.each([
   ["SIGTERM", 0, [process.execPath, orrery]],
   ["SIGINT", 130, [process.execPath, orrery]],
 ] as const)(
-  "prints one line when it is ready and ends quietly on %s with %i (needs POSIX signals)",
+  "prints one line when it is ready and ends quietly on %s with %i (needs POSIX signals) @slow",
   async (signal, code, program) => {
     const { child, said: output, ready, ended } = start(bare, program)
     await ready
@@ -70,7 +69,7 @@ itWithSignals.each([
   },
 )
 
-it("accepts only the token in its kubeconfig with --token random", async () => {
+it("accepts only the token in its kubeconfig with --token random @slow", async () => {
   const { child, ready, ended } = start([...bare, "--token", "random"])
   const kubectl = async (line: string): Promise<string> => {
     let output = ""
@@ -93,7 +92,7 @@ it("accepts only the token in its kubeconfig with --token random", async () => {
   }
 })
 
-it("reports that its port is in use", async () => {
+it("reports that its port is in use @slow", async () => {
   const other = createServer()
   await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve))
   const { port } = other.address() as AddressInfo
@@ -136,7 +135,7 @@ it.each([
   )
 })
 
-it("documents its flags in --help", async () => {
+it("documents its flags in --help @slow", async () => {
   const { said: output, ended } = start(["--help"])
   expect(await ended).toBe(0)
   expect(output()).toMatch(/Usage: orrery serve[^]*--without PARTS +Leave out some of scheduler,/)
@@ -158,7 +157,7 @@ it("overwrites only a kubeconfig that it wrote itself", async () => {
   )
 })
 
-itWithSignals("stops and cleans up when its npm process is terminated (needs POSIX signals)", async () => {
+itWithSignals("stops and cleans up when its npm process is terminated (needs POSIX signals) @slow", async () => {
   const { child, ready, ended } = start(bare, ["npm", "run", "--silent", "orrery", "--"])
   await ready
   child.kill("SIGTERM")

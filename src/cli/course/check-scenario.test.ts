@@ -1,4 +1,3 @@
-// @slow
 import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -38,12 +37,12 @@ async function check(step: object, expectation: string, repair: string): Promise
   return [code, ...warnings.map((line) => /outage.yaml: (.*) passes\. If/.exec(line)?.[1] ?? line)]
 }
 
-test("a fault that a new Pod cures gets warnings, and the check still passes", async () => {
+test("a fault that a new Pod cures gets warnings, and the check still passes @slow", async () => {
   const result = await check(hang, served, "rollout restart deployment/web")
   expect(result.slice(0, 3)).toEqual([0, "Restarting the workloads", "Deleting the Pods"])
 })
 
-test("a goal that holds without Pods gets warnings", async () => {
+test("a goal that holds without Pods gets warnings @slow", async () => {
   expect(await check(badImage, "pods('app=web').all(p, p.ready)", "set image deployment/web *=nginx:1.27")).toEqual([
     0,
     "Scaling down to zero",
@@ -51,6 +50,6 @@ test("a goal that holds without Pods gets warnings", async () => {
   ])
 })
 
-test("a scenario that needs its repair gets none", async () => {
+test("a scenario that needs its repair gets none @slow", async () => {
   expect(await check(badImage, served, "set image deployment/web *=nginx:1.27")).toEqual([0])
 })

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
@@ -10,7 +9,7 @@ const file = "old-patch.yaml"
 const source = readFileSync(new URL(`../../world/scenarios/fixtures/${file}`, import.meta.url), "utf8")
 const error = /old-patch.yaml:9:\d+: spec.timeline\[1\]: the command of step break is malformed: .*invalid character/
 
-it("reports a malformed command when a course is built", () => {
+it("reports a malformed command when a course is built @slow", () => {
   expect(scenarioMistakes(readLibrary({ [file]: source }), "course").join()).toMatch(error)
 })
 

@@ -1,4 +1,3 @@
-// @slow
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -17,7 +16,7 @@ function read(text: string): MessagesRead | undefined {
   return readSiteMessages(course, directory)[0]
 }
 
-it("adds the missing keys, with the language's plural forms, and keeps what is translated", () => {
+it("adds the missing keys, with the language's plural forms, and keeps what is translated @slow", () => {
   writeFileSync(path, "interface:\n  app>menu: No # checked\n")
   writeMessagesTemplate(course, directory, "pl")
   const text = readFileSync(path, "utf8")

@@ -1,4 +1,3 @@
-// @slow
 import {
   AppsV1Api,
   type Cluster,
@@ -57,7 +56,7 @@ async function startInformer(
   return { informer, seen }
 }
 
-it("creates, reads, lists, patches, replaces and deletes", async () => {
+it("creates, reads, lists, patches, replaces and deletes @slow", async () => {
   const made = await core.createNamespacedConfigMap({ namespace, body: colours("a") })
   expect(made.metadata?.creationTimestamp).toBeInstanceOf(Date)
   const merge = setHeaderOptions("Content-Type", PatchStrategy.MergePatch)
@@ -85,7 +84,7 @@ it("creates, reads, lists, patches, replaces and deletes", async () => {
   await expect(core.readNamespacedConfigMap({ name: "a", namespace })).rejects.toMatchObject({ code: 404 })
 })
 
-it("sees a Deployment's Pod start in a watch", async () => {
+it("sees a Deployment's Pod start in a watch @slow", async () => {
   const phases: string[] = []
   const watch = new Watch(config)
   const stop = await watch.watch(
@@ -111,7 +110,7 @@ it("sees a Deployment's Pod start in a watch", async () => {
   await until("the end of the watch", () => serving.cluster.open === 0)
 })
 
-it("reads and follows a container's log", async () => {
+it("reads and follows a container's log @slow", async () => {
   const command = ["sh", "-c", "echo one; sleep 3; echo two; sleep 1000"]
   await core.createNamespacedPod({
     namespace,
@@ -148,7 +147,7 @@ it("keeps an informer's cache consistent when its connection is cut", async () =
   await proxy.end()
 })
 
-it("keeps an informer's cache consistent when the server ends its watch repeatedly", async () => {
+it("keeps an informer's cache consistent when the server ends its watch repeatedly @slow", async () => {
   await serving.stop()
   serving = await Serving.start({ topology: { nodes: 0 }, speed: 10 })
   config = new KubeConfig()
@@ -173,7 +172,7 @@ it("handles any kind through discovery", async () => {
   ).toMatchObject({ metadata: { name: "any" } })
 })
 
-it("forwards a port, and reports one on which nothing listens", async () => {
+it("forwards a port, and reports one on which nothing listens @slow", async () => {
   await serving.stop()
   await start(20)
   const pod = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx:1.27" }] } }

@@ -1,4 +1,3 @@
-// @slow
 import { once } from "node:events"
 import { createServer } from "node:https"
 import type { AddressInfo } from "node:net"
@@ -135,7 +134,7 @@ test("nothing is sent to a server that the bundle does not vouch for", async () 
   expect(calls).toBe(before)
 })
 
-test("a call times out, and follows no redirect", async () => {
+test("a call times out, and follows no redirect @slow", async () => {
   expect((await admit(clientConfig("/hang"), { timeoutSeconds: 1 }))["message"]).toMatch(/context deadline exceeded$/)
   expect((await admit(clientConfig("/redirect")))["message"]).toContain('an error on the server ("moved")')
 })

@@ -1,4 +1,3 @@
-// @slow
 import {
   ApiextensionsV1Api,
   AppsV1Api,
@@ -14,7 +13,7 @@ import { Serving } from "./fixtures/serving.ts"
 
 const manifest = <T>(path: string): T => loadYaml<T>(readFileSync(`lessons/85-operators/${path}`, "utf8"))
 
-it("runs the client-node operator from the documentation", async () => {
+it("runs the client-node operator from the documentation @slow", async () => {
   const serving = await Serving.start({ topology: { nodes: 1 }, speed: 20 })
   onTestFinished(() => serving.stop())
   const config = new KubeConfig()

@@ -1,4 +1,3 @@
-// @slow
 import { execFile, spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
@@ -48,7 +47,7 @@ describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", ()
       child.stdin?.end(stdin)
     })
 
-  it("applies, waits, reads and deletes", async () => {
+  it("applies, waits, reads and deletes @slow", async () => {
     expect(await kubectl("get nodes -o name")).toBe("node/control-plane\nnode/node-1\nnode/node-2\n")
     expect(await kubectl("apply -f -", manifest)).toBe("deployment.apps/web created\n")
     expect(await kubectl("rollout status deployment/web --timeout=40s")).toMatch(
@@ -67,7 +66,7 @@ describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", ()
     expect(await kubectl("get pods")).toBe("No resources found in default namespace.\n")
   })
 
-  it("runs commands that send protobuf, and applies a List", async () => {
+  it("runs commands that send protobuf, and applies a List @slow", async () => {
     expect(await kubectl("create deployment made --image=nginx:1.27 --port=80")).toBe("deployment.apps/made created\n")
     expect(await kubectl("create configmap settings --from-literal=colour=blue")).toBe("configmap/settings created\n")
     expect(
@@ -80,7 +79,7 @@ describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", ()
     expect(await kubectl("delete deployment made web")).toContain('deployment.apps "made" deleted')
   })
 
-  it("executes commands, attaches, copies files and forwards ports", async () => {
+  it("executes commands, attaches, copies files and forwards ports @slow", async () => {
     expect(await kubectl("run shop --image=nginx:1.27")).toBe("pod/shop created\n")
     await kubectl("wait --for=condition=Ready pod/shop --timeout=40s")
     for (const overWebSocket of ["true", "false"]) {

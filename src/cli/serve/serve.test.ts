@@ -1,4 +1,3 @@
-// @slow
 import { existsSync, readFileSync } from "node:fs"
 import { connect } from "node:net"
 import { afterEach, expect, it } from "vitest"
@@ -27,13 +26,13 @@ it("is serving once its kubeconfig exists, and removes the file when it stops", 
   ).rejects.toThrow("ECONNREFUSED")
 })
 
-it("has no Node and no Pod if the topology has no worker nodes", async () => {
+it("has no Node and no Pod if the topology has no worker nodes @slow", async () => {
   serving = await Serving.start({ topology: { nodes: 0 } })
   expect((await serving.request("/api/v1/nodes")).body["items"]).toEqual([])
   expect((await serving.request("/api/v1/pods")).body["items"]).toEqual([])
 })
 
-it("starts with Ready workers and a clock that matches the wall clock", async () => {
+it("starts with Ready workers and a clock that matches the wall clock @slow", async () => {
   serving = await Serving.start({ topology: { nodes: 2 } })
   const { body } = await serving.request("/api/v1/nodes")
   const items = body["items"] as {

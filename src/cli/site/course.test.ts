@@ -1,4 +1,3 @@
-// @slow
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
@@ -19,7 +18,7 @@ function newCourse(): string {
   return directory
 }
 
-test("every built-in lesson and drill opens from its bundle, and no bundle holds a solution", () => {
+test("every built-in lesson and drill opens from its bundle, and no bundle holds a solution @slow", () => {
   const course = readCourse(builtinLessons)
   expect(courseProblems({ ...course, missing: [] }, "lessons")).toEqual([])
   const names = Object.values(course.bundles).flatMap((files) => Object.keys(files))
@@ -33,7 +32,7 @@ test("a course replaces the built-in one, also in the offline cache", () => {
   expect(String(built.get("sw.js"))).toContain(bundlePath("intro"))
 })
 
-test("an assigned scenario with tasks is warned about unless it is an exam", () => {
+test("an assigned scenario with tasks is warned about unless it is an exam @slow", () => {
   const directory = newCourse()
   writeFileSync(join(directory, "index.yaml"), "tracks: [{title: Week 1, items: [quiz.yaml]}]")
   const warningsWith = (fields: object): readonly string[] => {
@@ -73,7 +72,7 @@ test("a preview changes only when a file does, and logs errors with their line",
   expect(log).toEqual([expect.stringContaining("no errors"), expect.stringMatching(/lesson\.md:\d+: /)])
 })
 
-test("a preview's page shows the errors of the index", () => {
+test("a preview's page shows the errors of the index @slow", () => {
   const directory = newCourse()
   appendFileSync(
     join(directory, "index.yaml"),
@@ -83,7 +82,7 @@ test("a preview's page shows the errors of the index", () => {
   expect(String(files.get("preview.js"))).toContain("no built-in drill no-endpoint")
 })
 
-test("a SCORM package lists its files, is reproducible and overwrites only an earlier package", async () => {
+test("a SCORM package lists its files, is reproducible and overwrites only an earlier package @slow", async () => {
   const directory = newCourse()
   const course = readCourse(directory)
   await expect(scormPackage(site, course, ["typo"])).rejects.toThrow("choose one of template")

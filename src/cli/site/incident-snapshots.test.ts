@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"

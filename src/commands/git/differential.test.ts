@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, it, onTestFinished } from "vitest"
 import { compareWithRealGit, simulatedGitVersion } from "../../dev/testing/git/compare.ts"
@@ -12,7 +11,7 @@ const isComparable = version !== undefined && version.localeCompare("2.34", "en"
 const hasSameWording = version === simulatedGitVersion
 
 describe.skipIf(!isComparable)("compared with the real git (needs Git 2.34 or later)", () => {
-  it.each([1, 2, 3])("random session %i has the same outcome", (seed) => {
+  it.each([1, 2, 3])("random session %i has the same outcome @slow", (seed) => {
     const { differences } = compareWithRealGit((player) => playSession(seed, 40, player))
     expect(differences.filter(({ kind }) => kind === "result" || hasSameWording)).toEqual([])
   })
@@ -38,10 +37,13 @@ describe.skipIf(!isComparable)("compared with the real git (needs Git 2.34 or la
     expect(actual).toEqual(expected)
   })
 
-  it.skipIf(!hasSameWording)(`rebases give the same commits and messages (needs Git ${simulatedGitVersion})`, () => {
-    const script = readFileSync(new URL("rebase.txt", import.meta.url), "utf8")
-    expect(compareWithRealGit((player) => playScript(script, player)).differences).toEqual([])
-  })
+  it.skipIf(!hasSameWording)(
+    `rebases give the same commits and messages (needs Git ${simulatedGitVersion}) @slow`,
+    () => {
+      const script = readFileSync(new URL("rebase.txt", import.meta.url), "utf8")
+      expect(compareWithRealGit((player) => playScript(script, player)).differences).toEqual([])
+    },
+  )
 
   it.skipIf(!hasSameWording)(
     `every subcommand works or says that it is not simulated (needs Git ${simulatedGitVersion})`,

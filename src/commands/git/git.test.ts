@@ -1,4 +1,3 @@
-// @slow
 // Git on the laptop of a whole cluster, with its server.
 import { describe, expect, it } from "vitest"
 import type { DeclaredRepository } from "../../core/git/declared.ts"
@@ -38,7 +37,7 @@ const repositories: readonly DeclaredRepository[] = [
 const newLaptop = (): Laptop => new Laptop({ repositories })
 
 describe("git", () => {
-  it("finds a declared clone equal to a new one", () => {
+  it("finds a declared clone equal to a new one @slow", () => {
     const laptop = newLaptop()
     laptop.exec("git clone https://git.example.com/team/shop.git copy")
     const report = "git status -sb; git log --format='%an: %s%d'; ./run.sh"
@@ -109,7 +108,7 @@ describe("the Git server", () => {
     )
   })
 
-  it("ends a ci.sh that never exits", () => {
+  it("ends a ci.sh that never exits @slow", () => {
     const laptop = newLaptop()
     laptop.exec("cd web; echo 'echo waiting; sleep 9999' > ci.sh; git commit -am a; git push")
     expect(laptop.exec("curl -s git.example.com/web/-/runs/1", 600)).toContain("running\n\nwaiting\n")

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { remoteUrl, simulatedMachine } from "../../dev/testing/git/machines.ts"
 

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { isInstalled, runInstalled, runOffline, type Files, type ToolResult } from "../../dev/testing/tools.ts"
 import { helm } from "./helm.ts"

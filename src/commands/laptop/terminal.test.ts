@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
@@ -156,7 +155,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("keeps waiting through an API server outage and sees later changes", () => {
+  it("keeps waiting through an API server outage and sees later changes @slow", () => {
     const laptop = new Laptop()
     laptop.exec(
       "kubectl apply -f -",
@@ -175,7 +174,7 @@ describe("the laptop's terminal", () => {
     expect(laptop.output(waits)).toBe('pod "web" deleted from default namespace\nexit 0')
   })
 
-  it("limits the number of concurrent commands and reports an error at the limit", () => {
+  it("limits the number of concurrent commands and reports an error at the limit @slow", () => {
     const laptop = new Laptop()
     laptop.exec(
       "kubectl apply -f -",

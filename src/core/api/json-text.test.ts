@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
 import { readJson } from "./json-text.ts"

@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
 import { readDocuments } from "./yaml.ts"

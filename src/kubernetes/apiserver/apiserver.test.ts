@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { ApiObject, Status } from "../../core/api/meta.ts"
 import type { HttpResponse } from "../../machine/net/http.ts"

@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
 import type { Json, JsonObject } from "../../core/base/json.ts"
@@ -93,7 +92,7 @@ function schemaOf(depth: number): fc.Arbitrary<JsonObject> {
 }
 const schema = schemaOf(3)
 
-test("the server responds to arbitrary CRDs and custom objects without crashing", async () => {
+test("the server responds to arbitrary CRDs and custom objects without crashing @slow", async () => {
   let established = 0
   await fc.assert(
     fc.property(

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { ApiWorld } from "../../dev/testing/apiserver.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import * as fc from "fast-check"
 import type { ApiObject, Status } from "../../core/api/meta.ts"

@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import type { Kind } from "../../core/api/kind.ts"

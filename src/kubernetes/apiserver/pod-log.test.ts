@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { ClusterScript } from "../../dev/testing/transcript.ts"
 

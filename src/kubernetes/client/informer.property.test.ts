@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { describe, expect, it } from "vitest"
 import type { ApiObject, List } from "../../core/api/meta.ts"
@@ -96,7 +95,7 @@ const revisionOf = (object: ApiObject | undefined): string =>
   object ? `${object.metadata.uid}@${object.metadata.resourceVersion}` : "absent"
 
 describe("an informer", () => {
-  it("converges to the server's state through an unbroken sequence of changes, under any faults", async () => {
+  it("converges to the server's state through an unbroken sequence of changes, under any faults @slow", async () => {
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 2 ** 31 - 1 }), configs, steps, (seed, config, list) => {
         const follower = new FollowerWorld({ seed, config })

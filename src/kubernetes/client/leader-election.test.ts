@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Micros } from "../../core/base/time.ts"
 import { ClusterScript } from "../../dev/testing/transcript.ts"

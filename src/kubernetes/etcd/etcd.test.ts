@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { micros, millis, minutes, seconds } from "../../core/base/time.ts"
 import type { Host } from "../../core/sim/host.ts"
@@ -92,7 +91,7 @@ describe("a member", () => {
     expect(world.request(read)).toMatchObject({ kvs: [{ key: "/a" }] })
   })
 
-  it("rejects writes when 5,000 entries are pending", () => {
+  it("rejects writes when 5,000 entries are pending @slow", () => {
     const world = new EtcdWorld({ fsyncMicros: millis(500) })
     const requests = Array.from({ length: 5_010 }, (_, i) => world.send(put("/a", i), micros(world.world.now + 10 + i)))
     world.run(3)

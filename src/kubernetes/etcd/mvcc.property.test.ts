@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
 import { equalJson, type Json } from "../../core/base/json.ts"
@@ -376,7 +375,7 @@ const dump = (state: MvccState): unknown =>
     field instanceof Table ? [...field.entries()] : field,
   ])
 
-test("reads, writes, compaction and watches match a naive model", async () => {
+test("reads, writes, compaction and watches match a naive model @slow", async () => {
   await fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 80, size: "max" }), (steps) => {
       const pair = new Pair()

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Micros } from "../../core/base/time.ts"
 import { ClusterScript } from "../../dev/testing/transcript.ts"
@@ -65,7 +64,7 @@ describe("a kubelet", () => {
     expect(new Set(between).size).toBeGreaterThan(20)
   })
 
-  it("reports an unchanged status every five minutes, with 50% jitter on the first interval", () => {
+  it("reports an unchanged status every five minutes, with 50% jitter on the first interval @slow", () => {
     const script = cluster()
     script.execute("run 20s")
     const [first = 0, ...later] = gaps(values(script, 1_500, heartbeatAt))

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
@@ -80,7 +79,7 @@ expect configmap/a +all methods`
     expect(runCase(session)).toEqual([])
   })
 
-  it("reports mistakes in its log, and an endless loop crashes only its own Pod", () => {
+  it("reports mistakes in its log, and an endless loop crashes only its own Pod @slow", () => {
     const withBody = (body: string): string =>
       `${configMap}\nexport const watch = { for: ConfigMap }\nexport async function reconcile(request, client) {\n${body}\n}`
     const mistakes: readonly (readonly [name: string, source: string, log: string])[] = [

@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { describe, expect, test } from "vitest"
 import { deepFreeze } from "../../core/base/freeze.ts"

@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
@@ -16,7 +15,7 @@ const stateOf = (world: ApiWorld): SchedulerState =>
     .find((actor) => actor?.name === "kube-scheduler")?.state as SchedulerState
 
 /** Two 4-CPU nodes, with Pods that are created, deleted and completed while control plane components are killed. */
-test("despite component crashes, each Pod is bound once, no node is overcommitted, and the cache converges", async () => {
+test("despite component crashes, each Pod is bound once, no node is overcommitted, and the cache converges @slow", async () => {
   const step = fc.record({
     do: fc.constantFrom("create", "create", "create", "delete", "end", "kill kube-apiserver", "kill kube-scheduler"),
     cpu: fc.integer({ min: 2, max: 4 }),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject, List } from "../../core/api/meta.ts"

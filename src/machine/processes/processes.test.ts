@@ -1,4 +1,3 @@
-// @slow
 import { testTranscripts } from "../../dev/testing/terminal-transcripts.ts"
 
 testTranscripts(import.meta.dirname)

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it, test } from "vitest"
 import { advance, compile, newShell, finishCommand, type Script, type ShellFiles } from "./index.ts"
 

@@ -1,4 +1,3 @@
-// @slow
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync } from "node:fs"
 import { tmpdir } from "node:os"
@@ -46,9 +45,12 @@ function differences(all: readonly string[]): readonly string[] {
   return runCase(steps.join("\n"))
 }
 
-test.skipIf(!hasBash)("the shell and its commands agree with the real ones (needs bash 5 and the GNU tools)", () => {
-  expect(differences(scripts.filter((script) => !usesJq(script)))).toEqual([])
-})
+test.skipIf(!hasBash)(
+  "the shell and its commands agree with the real ones (needs bash 5 and the GNU tools) @slow",
+  () => {
+    expect(differences(scripts.filter((script) => !usesJq(script)))).toEqual([])
+  },
+)
 
 test.skipIf(!hasJq)("jq agrees with the real one (needs jq 1.7 or later)", () => {
   expect(differences(scripts.filter(usesJq))).toEqual([])

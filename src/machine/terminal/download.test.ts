@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { LaptopScript } from "../../dev/testing/laptop-script.ts"
 

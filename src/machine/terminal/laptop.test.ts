@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it, test } from "vitest"
 import { LaptopScript } from "../../dev/testing/laptop-script.ts"
 
@@ -105,7 +104,7 @@ describe("a line on the laptop prints what a regular Linux system would", () => 
       "printf 'a\\n' > x1; printf 'b\\na\\n' > x2; grep a x1 x2; wc -l x1 x2; rm x1 x2",
       "x1:a\nx2:a\n 1 x1\n 2 x2\n 3 total\n",
     ],
-  ])("%s", (line, output) => expect(laptop.exec(line).replace(/exit \d+$/, "")).toBe(output))
+  ])("%s @slow", (line, output) => expect(laptop.exec(line).replace(/exit \d+$/, "")).toBe(output))
 })
 
 describe("a shell on the laptop", () => {

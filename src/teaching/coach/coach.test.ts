@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"

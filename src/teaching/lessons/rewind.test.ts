@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { inStartingCluster } from "./check/attempts.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, it } from "vitest"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
@@ -22,7 +21,7 @@ it.each([
   ["emptyDir: {}", /^The data of a Pod of Deployment db is lost: PostgreSQL kept it in an `emptyDir`/, true],
   ["hostPath: {path: /srv/db}", /stayed on the old node/, true],
   ["persistentVolumeClaim: {claimName: data}", /^Service db had no ready Pod/, false],
-])("drains a database on %s, and advises no second replica", (volume, first, lostData) => {
+])("drains a database on %s, and advises no second replica @slow", (volume, first, lostData) => {
   const result = disrupt("drain", volume)
   expect(result?.lostData).toBe(lostData)
   expect(result?.problems[0]).toMatch(first)

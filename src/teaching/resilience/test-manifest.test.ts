@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import type { TrafficState } from "../../world/traffic/types.ts"
@@ -29,7 +28,7 @@ function results(only: string[], ...documents: string[]): readonly DisruptionRes
   return report.value.disruptions
 }
 
-it("explains why a single replica is lost with its node, and links to the first failure", () => {
+it("explains why a single replica is lost with its node, and links to the first failure @slow", () => {
   const [loss] = results(["node-loss"], deployment(1), service)
   expect(loss?.availability).toBeLessThan(35)
   expect(loss?.losses.map(({ advice }) => advice)).toEqual([
@@ -49,7 +48,7 @@ it("explains why a single replica is lost with its node, and links to the first 
   expect(traffic?.flows["service-1"]?.failed).toBeLessThanOrEqual(10)
 })
 
-it("loses nothing in a rollout or drain once its advice is followed", () => {
+it("loses nothing in a rollout or drain once its advice is followed @slow", () => {
   const [rollout] = results(["rollout"], deployment(3), service)
   expect(rollout?.losses.map(({ advice }) => advice).join()).toMatch(/preStop|readinessProbe/)
   const fixed = results(["rollout", "drain"], deployment(3, careful), service, budget)
@@ -61,7 +60,7 @@ it("loses nothing in a rollout or drain once its advice is followed", () => {
 
 const renamed = (name: string, document: string): string => document.replaceAll("web", name)
 
-it("reports a budget that blocks the drain, also of a workload without a Service", () => {
+it("reports a budget that blocks the drain, also of a workload without a Service @slow", () => {
   const worker = [deployment(1), budget].map((document) => renamed("worker", document))
   const [drain] = results(["drain"], deployment(2, careful), service, ...worker)
   expect(drain).toMatchObject({
@@ -70,7 +69,7 @@ it("reports a budget that blocks the drain, also of a workload without a Service
   })
 })
 
-it("judges an application by its weakest Service, also one that does not speak HTTP", () => {
+it("judges an application by its weakest Service, also one that does not speak HTTP @slow", () => {
   const cache = [deployment(1, "", "redis:7"), service.replace("80", "6379")].map((each) => renamed("cache", each))
   const [loss] = results(["node-loss"], deployment(3, careful), service, ...cache)
   expect(loss?.availability).toBeGreaterThan(90)
@@ -85,7 +84,7 @@ it("judges an application by its weakest Service, also one that does not speak H
 const claim = "{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}"
 const mount = "volumeMounts: [{name: data, mountPath: /data}]"
 
-it("reports that a StatefulSet's Pod and disk stay on a lost node", () => {
+it("reports that a StatefulSet's Pod and disk stay on a lost node @slow", () => {
   const set = `${deployment(1, mount).replace("Deployment", "StatefulSet")}\n  volumeClaimTemplates: [${claim}]`
   const [loss] = results(["node-loss"], set, service)
   expect(loss?.availability).toBe(0)
@@ -130,7 +129,7 @@ it.each([
   ["which users reach", [deployment(1), service.replace("{port: 80}]", "{port: 81}], type: NodePort")]],
   ["not a valid manifest", ["apiVersion: v1\nkind: ["]],
   ["no matches for kind", [deployment(1).replace("apps/v1", "extensions/v1beta1"), service]],
-])("refuses with: %s", (message, documents) => {
+])("refuses with: %s @slow", (message, documents) => {
   expect(run([], ...documents)).toMatchObject({ ok: false, error: expect.stringContaining(message) })
 })
 
@@ -142,7 +141,7 @@ it("does not count a rollout that had no workload to restart", () => {
   expect(rollouts.map(hasRequestResult)).toEqual([false])
 })
 
-it("keeps a Secret's values out of the recording of a failure, unless it is asked to keep them", () => {
+it("keeps a Secret's values out of the recording of a failure, unless it is asked to keep them @slow", () => {
   const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {token: hunter2-xyz}"
   const manifest = [secret, deployment(1), service].join("\n---\n")
   const reportWith = (keepsSecrets: boolean) =>

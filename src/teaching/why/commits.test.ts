@@ -1,10 +1,9 @@
-// @slow
 import { expect, test } from "vitest"
 import { applyMerge } from "../../core/api/patch/json-merge.ts"
 import { application, web } from "../../dev/testing/argocd.ts"
 import { WhyScript } from "../../dev/testing/why-script.ts"
 
-test("a failing Pod leads to its commit, and a self-heal to the change that it undid", () => {
+test("a failing Pod leads to its commit, and a self-heal to the change that it undid @slow", () => {
   const site = application("site", { syncPolicy: { automated: { selfHeal: true } } })
   const [pod, replacement, deployment] = new WhyScript({ site }, undefined, { addons: ["argocd"] }).execute(`
     $ git init -b main site; cd site; echo '${JSON.stringify(web())}' > web.json; git add .; git commit -m Start; git remote add origin https://git.example.com/site.git; git push origin main
@@ -35,7 +34,7 @@ test("a failing Pod leads to its commit, and a self-heal to the change that it u
   expect(JSON.stringify(deployment?.chains.at(-1))).toMatch(/argocd\/self-heal.*kubectl set image/)
 })
 
-test.each(["StatefulSet", "DaemonSet"])("a Pod of a %s leads to the commit of its own revision", (kind) => {
+test.each(["StatefulSet", "DaemonSet"])("a Pod of a %s leads to the commit of its own revision @slow", (kind) => {
   const workload = applyMerge(web(), { kind, spec: { replicas: null, updateStrategy: { type: "OnDelete" } } })
   const explanations = new WhyScript({ site: application("site") }, undefined, { addons: ["argocd"] }).execute(`
     $ git init -b main site; cd site; echo '${JSON.stringify(workload)}' > web.json; git add .; git commit -m Start; git remote add origin https://git.example.com/site.git; git push origin main

@@ -1,4 +1,3 @@
-// @slow
 import { existsSync, readdirSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { answerForMessage } from "../../teaching/answers/answer-for-message.ts"

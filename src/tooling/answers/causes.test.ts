@@ -1,4 +1,3 @@
-// @slow
 // `npm run generate:answers` writes the transcripts, the paths and the stored runs again.
 import { existsSync, readFileSync } from "node:fs"
 import { join } from "node:path"
@@ -72,37 +71,40 @@ function expectComplete(repaired: HeadlessCluster, subject: string, { heading }:
   expect.soft(outcomeOf(pathOf(repaired, subject)), `${heading}: ${subject} after the fix`).toBe("complete")
 }
 
-test.each(answers)("each cause in $name shows its evidence and its path, and its fix repairs it", async (answer) => {
-  const { path, sections } = answer
-  const paths: StoredPath[] = []
-  const transcripts = new Map<Section, string>()
-  const [introduction] = sections
-  for (const section of sections) {
-    if (!section.cause || !introduction) continue
-    const { nodes, broken, fix, goal } = section.cause
-    const cluster = boot({ ...defaultTopology, nodes })
-    play(cluster, broken)
-    if (transcripts.size === 0) transcripts.set(introduction, transcriptIn(cluster.fork(), introduction))
-    const stop = stopIn(cluster, section)
-    transcripts.set(section, transcriptIn(cluster, section))
-    openGoal(cluster, goal)
-    play(cluster, fix)
-    expect.soft(passes(cluster, goal), `${section.heading}: ${cluster.feedbackOn(goal.name)}`).toBe(true)
-    if (!stop) continue
-    const [subject, stopped] = stop
-    const html = renderToStaticMarkup(createElement(PathFigure, { path: stopped, isStatic: true }))
-    paths.push({ heading: section.heading, subject, outcome: outcomeOf(stopped), html })
-    expectComplete(cluster, subject, section)
-  }
-  for (const [{ heading, evidence }, transcript] of transcripts)
-    for (const text of evidence) expect.soft(transcript.replaceAll(/^\$ .*/gm, ""), heading).toContain(text)
-  const markdown = sections.map((section) =>
-    section.markdown.replace(`console\n${section.transcript}\n`, () => `console\n${transcripts.get(section)}\n`),
-  )
-  await expect(markdown.join("")).toMatchFileSnapshot(join(repository, path))
-  if (paths.length > 0) await expect(storedPathsText(paths)).toMatchFileSnapshot(storedPathsFile(answer))
-  else expect(existsSync(storedPathsFile(answer)), "no cause has a path, so delete the file").toBe(false)
-})
+test.each(answers)(
+  "each cause in $name shows its evidence and its path, and its fix repairs it @slow",
+  async (answer) => {
+    const { path, sections } = answer
+    const paths: StoredPath[] = []
+    const transcripts = new Map<Section, string>()
+    const [introduction] = sections
+    for (const section of sections) {
+      if (!section.cause || !introduction) continue
+      const { nodes, broken, fix, goal } = section.cause
+      const cluster = boot({ ...defaultTopology, nodes })
+      play(cluster, broken)
+      if (transcripts.size === 0) transcripts.set(introduction, transcriptIn(cluster.fork(), introduction))
+      const stop = stopIn(cluster, section)
+      transcripts.set(section, transcriptIn(cluster, section))
+      openGoal(cluster, goal)
+      play(cluster, fix)
+      expect.soft(passes(cluster, goal), `${section.heading}: ${cluster.feedbackOn(goal.name)}`).toBe(true)
+      if (!stop) continue
+      const [subject, stopped] = stop
+      const html = renderToStaticMarkup(createElement(PathFigure, { path: stopped, isStatic: true }))
+      paths.push({ heading: section.heading, subject, outcome: outcomeOf(stopped), html })
+      expectComplete(cluster, subject, section)
+    }
+    for (const [{ heading, evidence }, transcript] of transcripts)
+      for (const text of evidence) expect.soft(transcript.replaceAll(/^\$ .*/gm, ""), heading).toContain(text)
+    const markdown = sections.map((section) =>
+      section.markdown.replace(`console\n${section.transcript}\n`, () => `console\n${transcripts.get(section)}\n`),
+    )
+    await expect(markdown.join("")).toMatchFileSnapshot(join(repository, path))
+    if (paths.length > 0) await expect(storedPathsText(paths)).toMatchFileSnapshot(storedPathsFile(answer))
+    else expect(existsSync(storedPathsFile(answer)), "no cause has a path, so delete the file").toBe(false)
+  },
+)
 
 const figures = answers.filter(hasFigure).map((answer) => {
   const source = experimentOf(answer)

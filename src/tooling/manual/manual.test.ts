@@ -1,4 +1,3 @@
-// @slow
 import { existsSync, globSync, statSync } from "node:fs"
 import { join } from "node:path"
 import { describe, expect, test } from "vitest"

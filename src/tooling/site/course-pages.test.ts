@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { builtinLibrary } from "../../cli/course/builtin.ts"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"

@@ -1,11 +1,10 @@
-// @slow
 import { gzipSync } from "node:zlib"
 import { expect, onTestFinished, test, vi } from "vitest"
 import { en } from "../../messages/en.ts"
 import { experimentCatalogue } from "../../messages/experiment-catalogue.ts"
 import { bundleFigure } from "./experiment.ts"
 
-test("an experiment's frame is small, and has the messages that its code uses", async () => {
+test("an experiment's frame is small, and has the messages that its code uses @slow", async () => {
   vi.stubEnv("NODE_ENV", "production")
   onTestFinished(() => void vi.unstubAllEnvs())
   const { script, style } = await bundleFigure("frame.ts", [])

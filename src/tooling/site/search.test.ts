@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { excerptOf } from "../../ui/platform/search/excerpt.ts"
 import { lacksAnswer } from "../../ui/platform/search/query-kind.ts"

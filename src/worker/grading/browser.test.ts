@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { scenarioOf, takeExam } from "../fixtures/exam.ts"
@@ -21,7 +20,7 @@ spec:
   goals: [{name: visited, within: 1m, points: 5, expect: "logs('app=site').contains('GET /answer')"}]
 `)
 
-test("a scenario opens its page, and the grader replays the student's requests", async () => {
+test("a scenario opens its page, and the grader replays the student's requests @slow", async () => {
   const result = takeExam(exam, "a", (cluster) => {
     cluster.runUntil(() => cluster.browserTab.page !== undefined, seconds(60))
     expect(cluster.browserTab.page?.body).toContain("Welcome to nginx!")

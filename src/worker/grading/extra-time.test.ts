@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { TimeFactor } from "../../core/base/time-factor.ts"
@@ -45,28 +44,28 @@ test.each<[ScenarioFile, number, TimeFactor | undefined, number]>([
   [withTask, 80, 1.5, 5],
   [withTask, 100, 1.5, 0],
   [withTask, 700, "untimed", 5],
-])("the replay has the student's time limit (%#)", async (scenario, after, timeFactor, points) => {
+])("the replay has the student's time limit (%#) @slow", async (scenario, after, timeFactor, points) => {
   const row = await graded(scenario, resultOf(scenario, after, timeFactor))
   expect(row).toMatchObject({ status: "ok", points })
   expect("timeFactor" in row ? row.timeFactor : "absent").toBe(timeFactor ?? "absent")
 })
 
-test("extra time still counts after the instructor has changed the points", async () => {
+test("extra time still counts after the instructor has changed the points @slow", async () => {
   const corrected = scenarioOf(examText.replace("points: 5", "points: 7"))
   expect(await graded(corrected, resultOf(withGoal, 25, 1.5))).toMatchObject({ points: 7, timeFactor: 1.5 })
 })
 
-test("a condition need not hold for longer", async () => {
+test("a condition need not hold for longer @slow", async () => {
   const scenario = examWith(`goals: [{name: kept, mode: Never, within: 20s, points: 5, ${exists}}]`)
   expect(await graded(scenario, resultOf(scenario, 25, 2))).toMatchObject({ points: 5 })
 })
 
-test("a run that is handed in early continues until its extended deadline", async () => {
+test("a run that is handed in early continues until its extended deadline @slow", async () => {
   const scenario = examWith(`goals: [{name: a, within: 7m, expect: "false"}, {name: b, mode: AtEnd, ${exists}}]`)
   expect(await graded(scenario, resultOf(scenario, 2, 10))).toMatchObject({ points: 1, seconds: 4_200 })
 })
 
-test("hiding the factor loses its time, and a factor out of range is refused", async () => {
+test("hiding the factor loses its time, and a factor out of range is refused @slow", async () => {
   const text = resultOf(withTask, 80, 1.5)
   expect(await graded(withTask, text.replace(',"timeFactor":1.5', ""))).toMatchObject({ status: "flagged", points: 0 })
   expect(await graded(withTask, text.replace('"timeFactor":1.5', '"timeFactor":11'))).toMatchObject({
@@ -74,7 +73,7 @@ test("hiding the factor loses its time, and a factor out of range is refused", a
   })
 })
 
-test("the CSV gains a last column only if a result has a factor", async () => {
+test("the CSV gains a last column only if a result has a factor @slow", async () => {
   const rows = [await graded(withGoal, resultOf(withGoal, 2)), await graded(withGoal, resultOf(withGoal, 2, 1.5))]
   const [header, standard] = sheetCsv(rows.slice(0, 1)).split("\n")
   expect(sheetCsv(rows).split("\n")).toEqual([`${header},timeFactor`, `${standard},`, `${standard},1.5`])

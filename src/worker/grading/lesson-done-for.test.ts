@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import { mergeProgress, noProgress, readProgress, type LessonRecord } from "../../teaching/lessons/progress.ts"
@@ -70,7 +69,7 @@ test("the same goes for a requirement", () => {
   expect(verified(attempt.record, [attempt], project)).toMatchObject(half)
 })
 
-test("restarting the lesson earns nothing, and solving the task in it does", () => {
+test("restarting the lesson earns nothing, and solving the task in it does @slow", () => {
   const restarted = new LessonAttempt(files, "b", helped.record)
   expect(lessonScore(restarted.record)).toEqual(half)
   expect(verified(restarted.record, [helped, restarted])).toMatchObject({ ...half, flags: [] })
@@ -79,7 +78,7 @@ test("restarting the lesson earns nothing, and solving the task in it does", () 
   expect(verified(solved.record, [helped, solved])).toMatchObject({ ...full, notes: [] })
 })
 
-test("help in a later attempt keeps the point of an earlier one", () => {
+test("help in a later attempt keeps the point of an earlier one @slow", () => {
   const own = take("a", false)
   const later = take("b", true, own.record)
   expect(later.record.earned?.["check:one"]).toBe("a")

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import type { Files } from "../../teaching/lessons/contract.ts"
 import { LessonAttempt, savedOf } from "../fixtures/lesson-attempt.ts"
@@ -82,11 +81,11 @@ test.each([
     filesOf(text.replace("'two'", "'three'")),
     { points: 1, pointsMax: 2, flags: [], earlier: { points: 2, passed: true }, steps: [{ id: "label" }] },
   ],
-])("a completed lesson is not flagged when %s", (_, files, expected) => {
+])("a completed lesson is not flagged when %s @slow", (_, files, expected) => {
   expect(verified(files)).toMatchObject(expected)
 })
 
-test("an edit does not hide a claim that the student's own version contradicts", () => {
+test("an edit does not hide a claim that the student's own version contradicts @slow", () => {
   const edited = filesOf(text.replace("'two'", "'three'"))
   expect(verified(edited, (json) => json.replace("create namespace two", "version"))).toMatchObject({
     points: 1,
@@ -95,7 +94,7 @@ test("an edit does not hide a claim that the student's own version contradicts",
   })
 })
 
-test("a lab keeps its points when the folder of a step is renamed, and not when it is replaced", () => {
+test("a lab keeps its points when the folder of a step is renamed, and not when it is replaced @slow", () => {
   const labWith = (step: string, wanted = "one"): Files => ({
     "index.json": JSON.stringify({
       title: "Lab",
@@ -135,7 +134,7 @@ test.each([
   ["check", ["a", "b", "x"]],
   ["check", ["b", "x", "a"]],
   ["requirement", ["x", "a", "b"]],
-])("a student who has done the %s a can complete %j without a restart", (directive, tasks) => {
+])("a student who has done the %s a can complete %j without a restart @slow", (directive, tasks) => {
   const [half, files] = [halfDone(directive), lessonWith(tasks, directive)]
   half.reopen(files)
   for (const task of tasks.filter((id) => id !== "a")) half.enter(`kubectl create namespace ${task}`)
@@ -156,7 +155,7 @@ test.each(["check", "requirement"])("a renamed %s keeps its point on the home, a
   ])
 })
 
-test("a task that was cut out of the recording is not excused", () => {
+test("a task that was cut out of the recording is not excused @slow", () => {
   const half = halfDone()
   half.record = { ...half.record, doneAt: 1, cluster: "other" }
   expect(
@@ -168,7 +167,7 @@ test("a task that was cut out of the recording is not excused", () => {
   })
 })
 
-test("an earlier version has the tasks of its recording, whatever the progress lists", () => {
+test("an earlier version has the tasks of its recording, whatever the progress lists @slow", () => {
   const half = halfDone()
   half.record = { ...half.record, steps: ["check:a"] }
   expect(verified(lessonWith(["a", "b", "x"]), undefined, half)).toMatchObject({

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { examText, scenarioOf, takeExam } from "../fixtures/exam.ts"
@@ -20,15 +19,15 @@ function gradeSlower(duration: number, secondLine: string, engine?: string) {
 
 const dependent = "cat done && kubectl create namespace shop"
 
-test("a result keeps its points when a command has become slower", async () => {
+test("a result keeps its points when a command has become slower @slow", async () => {
   expect(await gradeSlower(6, dependent, "another")).toMatchObject({ status: "ok", points: 5 })
 })
 
-test("it keeps them when waiting would miss the deadline", async () => {
+test("it keeps them when waiting would miss the deadline @slow", async () => {
   expect(await gradeSlower(30, "kubectl create namespace shop", "another")).toMatchObject({ status: "ok", points: 5 })
 })
 
-test("a result that was saved at its verdict gets no flag or note when the verdict comes later", async () => {
+test("a result that was saved at its verdict gets no flag or note when the verdict comes later @slow", async () => {
   const result = takeExam(scenario, "Student 1", (cluster) => {
     cluster.command("(sleep 1; kubectl create namespace shop) &")
     cluster.runUntil(() => cluster.hasEnded, seconds(20))
@@ -41,7 +40,7 @@ test("a result that was saved at its verdict gets no flag or note when the verdi
   expect(notesOf(graded)).toEqual([])
 })
 
-test("a result that was saved before its verdict stays unfinished when its waits pass that verdict", async () => {
+test("a result that was saved before its verdict stays unfinished when its waits pass that verdict @slow", async () => {
   const result = takeExam(scenario, "Student 1", (cluster) => {
     cluster.command("sleep 1; touch done", { shell: "a" })
     cluster.command("cat done", { shell: "a" })
@@ -53,7 +52,7 @@ test("a result that was saved before its verdict stays unfinished when its waits
   expect(graded).toMatchObject({ points: 0, isUnfinished: true })
 })
 
-test("a finished result that was rewound before it was saved stays finished when a command is slower", async () => {
+test("a finished result that was rewound before it was saved stays finished when a command is slower @slow", async () => {
   let now = 0
   const result = takeExam(scenario, "Student 1", (cluster) => {
     cluster.command("sleep 1; touch done", { shell: "a" })
@@ -69,14 +68,14 @@ test("a finished result that was rewound before it was saved stays finished when
   expect(graded).not.toHaveProperty("isUnfinished")
 })
 
-test("a result of this engine is replayed at its recorded times", async () => {
+test("a result of this engine is replayed at its recorded times @slow", async () => {
   expect(await gradeSlower(6, dependent)).toMatchObject({ status: "flagged", points: 0 })
 })
 
 test.each([
   [0, "ok"],
   [6, "flagged"],
-])("a result that another engine gave %d points, and that now gets 5, is %s", async (points, status) => {
+])("a result that another engine gave %d points, and that now gets 5, is %s @slow", async (points, status) => {
   const result = takeExam(scenario, "Student 1", (cluster) => {
     cluster.command("kubectl create namespace shop")
     cluster.run(seconds(10))
@@ -91,19 +90,22 @@ test.each([
   ["false", "passed", { status: "flagged", points: 0, recordedPoints: 5 }, "shows 5 of 5, and the replay gives 0"],
   ["kubectl create ns shop", "failed", { status: "ok", recordedPoints: 0 }, "shows 0 of 5, and the replay gives 5"],
   ["kubectl create ns shop; false", "passed", { status: "ok", points: 5 }, differentExit],
-])("the sheet says what differs if `%s` had succeeded, and its goal had %s", async (line, goal, expected, note) => {
-  const { recording } = takeExam(scenario, "Student 1", (cluster) => {
-    cluster.command(line)
-    cluster.run(seconds(25))
-  })
-  const outcomes = { actions: { 2: "exit code 0" }, state: { "Goal created": goal } }
-  const text = JSON.stringify({ ...recording, engine: "another", outcomes })
-  const graded = await grade(scenario, { file: "run.json", text })
-  expect(graded).toMatchObject(expected)
-  expect(notesOf(graded).join()).toContain(note.replace("LINE", line))
-})
+])(
+  "the sheet says what differs if `%s` had succeeded, and its goal had %s @slow",
+  async (line, goal, expected, note) => {
+    const { recording } = takeExam(scenario, "Student 1", (cluster) => {
+      cluster.command(line)
+      cluster.run(seconds(25))
+    })
+    const outcomes = { actions: { 2: "exit code 0" }, state: { "Goal created": goal } }
+    const text = JSON.stringify({ ...recording, engine: "another", outcomes })
+    const graded = await grade(scenario, { file: "run.json", text })
+    expect(graded).toMatchObject(expected)
+    expect(notesOf(graded).join()).toContain(note.replace("LINE", line))
+  },
+)
 
-test("the recorded points of another version are not set against this version's maximum", async () => {
+test("the recorded points of another version are not set against this version's maximum @slow", async () => {
   const earlier = scenarioOf(examText.replace("points: 5", "points: 10").replace("'shop'", "'store'"))
   const { recording } = takeExam(earlier, "Student 1", (cluster) => cluster.run(seconds(25)))
   const outcomes = { actions: {}, state: { "Goal created": "passed" } }

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../core/base/assert.ts"
 import { seconds } from "../../core/base/time.ts"
@@ -43,10 +42,10 @@ test("a lab's task counts if its verify script passes in the replay", () => {
   })
 })
 
-test("a check that is asked for during the set-up waits for it", () => {
+test("a check that is asked for during the set-up waits for it @slow", () => {
   expect(graded(undefined)).toMatchObject({ points: 0, passed: false })
 })
 
-test("the replay uses the instructor's scripts", () => {
+test("the replay uses the instructor's scripts @slow", () => {
   expect(graded(undefined, { ...files, "v.sh": "true" })).toMatchObject({ points: 0, passed: false })
 })

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { Body } from "../../core/sim/types.ts"
 import type { LessonRecord } from "../../teaching/lessons/progress.ts"
@@ -75,7 +74,7 @@ test("a skipped task earns nothing, and one that was not reached is not listed",
 const claimsAll = { ...recordOf(half), doneAt: 1 }
 const refuted = "the progress claims the task second, which the replay does not confirm"
 
-test("goals that the student swapped in prove nothing", () => {
+test("goals that the student swapped in prove nothing @slow", () => {
   const script = { goals: ["first", "second"].map((name) => ({ name, expect: "true" })) }
   const forged = withInput(withInput(half, { type: "play/update", script }), { type: "play/start", script })
   const clusters = clustersOf(forged, (json) => json.replace("'two'", "'default'"))
@@ -87,7 +86,7 @@ test("goals that the student swapped in prove nothing", () => {
   })
 })
 
-test("a task counts on any branch of any attempt, and predictions come from the current attempt", () => {
+test("a task counts on any branch of any attempt, and predictions come from the current attempt @slow", () => {
   const rewound = complete.clusters.map(({ id, saved }) => {
     const forks = saved.branches.map((main) => ({ ...main, id: 2, inputs: main.inputs.slice(0, 2) }))
     return { id, saved: { ...saved, branch: 2, branches: [...saved.branches, ...forks] } }
@@ -119,7 +118,7 @@ test("a goal counts if it passes within minutes of the last save", () => {
   expect(verified(complete, { files })).toMatchObject({ points: 2 })
 })
 
-test("a task that another engine had passed shows both scores, and the action that differs", () => {
+test("a task that another engine had passed shows both scores, and the action that differs @slow", () => {
   const number = half.clusters[0]?.saved.branches[0]?.inputs.find(({ body }) => body.type === "terminal/line")?.number
   const outcomes = JSON.stringify({ actions: { [number ?? 0]: "exit code 0" }, state: {} })
   const clusters = clustersOf(half, (json) =>
@@ -134,7 +133,7 @@ test("a task that another engine had passed shows both scores, and the action th
   })
 })
 
-test("a lesson whose claims are confirmed is not replayed for its differences", () => {
+test("a lesson whose claims are confirmed is not replayed for its differences @slow", () => {
   const outcomes = JSON.stringify({ actions: {}, state: { "Node gone": "Ready=True" } })
   const clusters = clustersOf(half, (json) =>
     json.replace(/"engine":"\w+"/, `"engine":"another","outcomes":${outcomes}`),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { micros, seconds } from "../../core/base/time.ts"
@@ -100,13 +99,13 @@ describe("a drill", () => {
     })
   })
 
-  test("counts its best branch, and may be rewound", () => {
+  test("counts its best branch, and may be rewound @slow", () => {
     expect(verified(rewound(solved))).toMatchObject({ points: 5, passed: true, flags: [] })
     expect(verified(rewound(recorded(start(drill), create("one"))))).toMatchObject({ points: 2 })
     expect(verified(rewound(recorded(start(drill))))).toMatchObject({ flags: [], notes: [] })
   })
 
-  test("reports what the shown branch has lost when another branch counts", () => {
+  test("reports what the shown branch has lost when another branch counts @slow", () => {
     const lost = { engine: "another", outcomes: { actions: {}, state: { "Goal one": "passed", "Goal two": "passed" } } }
     const differences = [{ subject: "Goal one" }, { subject: "Goal two" }]
     expect(verified({ ...rewound(recorded(start(drill), create("one"))), ...lost })).toMatchObject({

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { orreryVersion } from "../../core/base/orrery-version.ts"
 import type { ScenarioFile } from "../../world/cluster/scenario-file.ts"
@@ -27,7 +26,7 @@ test("a result names the version of Orrery that wrote it", () => {
   expect(oldResult).toMatchObject({ version: 1, orreryVersion })
 })
 
-test("each result is graded against its own version, and the sheet has the goals of both", async () => {
+test("each result is graded against its own version, and the sheet has the goals of both @slow", async () => {
   const grades = [await graded(oldResult), await graded(solve(current, "b", "store"))]
   expect(grades.map((row) => "scenarioRelease" in row && row.scenarioRelease)).toEqual(["0.1.0", false])
   expect(sheetCsv(grades).split("\n")).toEqual([
@@ -45,11 +44,11 @@ test("a released version that differs only in its seed is found", async () => {
 test.each([
   ["goal", scenarioOf(currentText.replace("'store'", "'other'")), "ok"],
   ["seed", { ...current, seed: 2 }, "flagged"],
-])("the archive does not apply to an instructor's copy with another %s", async (_, copy, status) => {
+])("the archive does not apply to an instructor's copy with another %s @slow", async (_, copy, status) => {
   expect(await graded(oldResult, copy)).toMatchObject({ status, points: 0 })
 })
 
-test("an edited script earns nothing by claiming the hash of a released version", async () => {
+test("an edited script earns nothing by claiming the hash of a released version @slow", async () => {
   const easy = solve(scenarioOf(examText.replace("'shop'", "'default'")), "a", "other")
   const row = await graded({ ...easy, scenario: { hash: scenarioHash(released.topology, released.script) } })
   expect(row).toMatchObject({ status: "flagged", points: 0 })

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { micros, type Micros } from "../../core/base/time.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
@@ -82,7 +81,7 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
     )
   })
 
-  it("is the same when the past must be replayed, after a seek or after the saved cluster is reopened", async () => {
+  it("is the same when the past must be replayed, after a seek or after the saved cluster is reopened @slow", async () => {
     page.send({ type: "save", id: 1 })
     await page.advance()
     const { saved } = page.last("saved") as SaveResponse
@@ -97,7 +96,7 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
     expect(explanationLines(await why(again, { type: "object", key }))).toEqual(explanation)
   })
 
-  it("is available for a log line and an in-flight message, and is undefined for unknown subjects", async () => {
+  it("is available for a log line and an in-flight message, and is undefined for unknown subjects @slow", async () => {
     const line = linesOf(page).find(({ say, subject }) => say === "pod/scheduled" && subject === key) as EventLogLine
     expect(explanationLines(await why(page, { type: "event", event: line.event, at: line.at })).at(-1)).toMatch(
       /You ran kubectl delete pod/,
@@ -123,7 +122,7 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
     await page.advance(20)
   })
 
-  it("does not change the history", async () => {
+  it("does not change the history @slow", async () => {
     const { hash } = await page.record()
     await why(page, { type: "object", key })
     page.send({ type: "seek", at: second(110) })
@@ -135,7 +134,7 @@ describe("the explanation of a Pod that replaced a deleted one", () => {
   })
 })
 
-it("traces an evicted Pod to the crash of its machine, however long ago it was", async () => {
+it("traces an evicted Pod to the crash of its machine, however long ago it was @slow", async () => {
   const page = await new FakePage().boot()
   await at(page, 61, { type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
   await at(page, 90)
@@ -162,7 +161,7 @@ it("traces an evicted Pod to the crash of its machine, however long ago it was",
   ).toMatch(/The EndpointSlice controller/)
 })
 
-it("reports etcd's loss of quorum, its cause and its recovery", async () => {
+it("reports etcd's loss of quorum, its cause and its recovery @slow", async () => {
   const page = await new FakePage().boot(1, { controlPlanes: 3, etcd: 3, nodes: 1 })
   await at(page, 61, { type: "act", action: { type: "host/crash", host: "control-plane-1" } })
   await at(page, 70, { type: "act", action: { type: "host/crash", host: "control-plane-2" } })

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
@@ -14,7 +13,7 @@ import type { Checkpoint } from "../shards/sharded-world.ts"
 const crash = { type: "host/crash" } as Body
 const node = actorId(2 as HostId, 0)
 
-it("can take a checkpoint after any event of a cluster's first minutes", () => {
+it("can take a checkpoint after any event of a cluster's first minutes @slow", () => {
   const world = new World(openCluster(defaultTopology, { epochMicros, shards: 1 }).setup)
   while (world.now < minutes(4)) {
     world.checkpoint()
@@ -22,7 +21,7 @@ it("can take a checkpoint after any event of a cluster's first minutes", () => {
   }
 })
 
-describe("a history", () => {
+describe("a history @slow", () => {
   it("replays a past input at its time, and has no trace of it earlier", async () => {
     const history = await openHistory(defaultTopology, 1)
     await runTo(history, seconds(30))

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { RequestsListed, RequestsQuery } from "../protocol/request-path.ts"
@@ -16,7 +15,7 @@ async function seek(page: FakePage, at: number): Promise<void> {
   await page.advance()
 }
 
-it("finds the same path after a rewind and after reopening, and none before the request", async () => {
+it("finds the same path after a rewind and after reopening, and none before the request @slow", async () => {
   const page = await new FakePage(1).boot(1, { nodes: 1 })
   page.send({
     type: "run",

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { replay } from "../../world/cluster/cluster.ts"
@@ -36,7 +35,7 @@ async function until(page: FakePage, when: string): Promise<void> {
   for (let i = 0; i < 500 && page.last("reached") === undefined; i++) await page.frame()
 }
 
-it("a scenario run is reported as it progresses, runs until an expression is true, and replays from the recording", async () => {
+it("a scenario run is reported as it progresses, runs until an expression is true, and replays from the recording @slow", async () => {
   const page = await new FakePage().boot(1)
   page.send({ type: "play", input: { type: "play/start", script: outage } })
   await until(page, "node(victim).ready == 'Unknown'")
@@ -101,7 +100,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
   ["the script", { type: "play/start", script: { ...outage, timeline: withHiddenCrash } }],
   ["the player", { type: "play/start", script: outage, hides: true }],
 ])(
-  "a fault that %s hides is absent from the event log and from explanations until it is revealed, and then appears at its original time",
+  "a fault that %s hides is absent from the event log and from explanations until it is revealed, and then appears at its original time @slow",
   async (_, start) => {
     const page = await new FakePage().boot(1)
     page.send({ type: "play", input: start })

@@ -1,4 +1,3 @@
-// @slow
 // Each case has one fault. The path must end at its gate, point at its field, and show the telling value.
 import { describe, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"

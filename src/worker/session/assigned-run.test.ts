@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
@@ -34,7 +33,7 @@ async function settle(page: FakePage, ...requests: readonly WorkerRequest[]) {
   }
 }
 
-test("refuses what would show the answer, and what grading would leave out", async () => {
+test("refuses what would show the answer, and what grading would leave out @slow", async () => {
   const page = await startAttempt()
   const requests: readonly WorkerRequest[] = [
     { type: "knowledge", level: "Everything", run: seconds(60) },
@@ -51,12 +50,12 @@ test("refuses what would show the answer, and what grading would leave out", asy
   expect(policy?.level).toBe("Commands")
 })
 
-test("a rewind stops at the start of the run", async () => {
+test("a rewind stops at the start of the run @slow", async () => {
   const { now, run } = await settle(await startAttempt(), { type: "seek", at: seconds(10) }, { type: "fork" })
   expect([now, run?.attempt?.number]).toEqual([run?.begunAt, 1])
 })
 
-test("the whole cluster is a hint that costs 30% of the points", async () => {
+test("the whole cluster is a hint that costs 30% of the points @slow", async () => {
   const { run, policy } = await settle(
     await startAttempt(),
     { type: "play", input: { type: "play/hint", hint: levelHint } },
@@ -68,7 +67,7 @@ test("the whole cluster is a hint that costs 30% of the points", async () => {
   expect(run?.points).toBe(7)
 })
 
-test("a fast-forward stops a minute before the time limit, until the student confirms it", async () => {
+test("a fast-forward stops a minute before the time limit, until the student confirms it @slow", async () => {
   const page = await startAttempt()
   const fast = { type: "pace", playing: true, speed: 100 } as const
   const held = await settle(page, fast)
@@ -79,7 +78,7 @@ test("a fast-forward stops a minute before the time limit, until the student con
   expect((await settle(page, { ...fast, mayEndRun: true })).run?.status).toBe("failed")
 })
 
-test("the page can withhold the debrief of a run that has ended, until it asks for it", async () => {
+test("the page can withhold the debrief of a run that has ended, until it asks for it @slow", async () => {
   const page = await startAttempt()
   await settle(page, { type: "play", input: { type: "play/end" } }, { type: "seek", at: seconds(75), beyond: true })
   const shown = { run: { curtain: "over" }, policy: { level: "Everything" } }

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { FakePage } from "../fixtures/page.ts"
 
@@ -18,7 +17,7 @@ async function catchUp(page: FakePage): Promise<void> {
 
 const announcements = ({ responses }: FakePage): number => responses.filter(({ type }) => type === "changed").length
 
-test("heartbeats are not announced", async () => {
+test("heartbeats are not announced @slow", async () => {
   const page = await idle()
   await page.advance(12_000, 250)
   expect(announcements(page)).toBe(0)
@@ -40,7 +39,7 @@ test.each([
   expect(announcements(page)).toBe(1)
 })
 
-test("a cluster is not idle while logs are watched, or at another speed", async () => {
+test("a cluster is not idle while logs are watched, or at another speed @slow", async () => {
   const page = await idle()
   expect((await page.frame("logs/default/web/nginx")).isIdle).toBeUndefined()
   page.send({ type: "pace", playing: true, speed: 5 })

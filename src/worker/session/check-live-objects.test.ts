@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { faultLab } from "../../dev/testing/fault-lab.ts"
 import { etcdSnapshot, objectAt } from "../../world/cluster/observe.ts"

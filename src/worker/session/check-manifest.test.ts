@@ -1,4 +1,3 @@
-// @slow
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, it } from "vitest"
 import { checkText } from "./check-manifest.ts"
@@ -109,7 +108,7 @@ describe("validating a manifest", () => {
     expect(checked.syntax).toMatchObject({ line: 9 })
   })
 
-  it("limits alias bombs and oversized input", () => {
+  it("limits alias bombs and oversized input @slow", () => {
     const bomb = `a0: &a0 x\n${Array.from({ length: 12 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`).join(", ")}]`).join("\n")}`
     expect(checkText(bomb).syntax).toBeDefined()
     expect(checkText("a".repeat(10_000_000)).syntax).toMatchObject({ line: 1, column: 1 })
@@ -121,7 +120,7 @@ describe("validating a manifest", () => {
   })
 })
 
-it("reports problems in hostile input without side effects", () => {
+it("reports problems in hostile input without side effects @slow", () => {
   const bomb = `a: &a [${"x,".repeat(50)}]\n${"bcdefgh"
     .split("")
     .map((key, i) => `${key}: &${key} [${`*${"abcdefgh"[i]},`.repeat(20)}]`)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import { beforeFailure } from "../../ui/cluster/opening/before-failure.ts"
@@ -31,7 +30,7 @@ describe("the dispatcher", () => {
     expect((await page.frame()).now).toBe(60_000_000)
   })
 
-  it("stops running a world once it has been replaced", async () => {
+  it("stops running a world once it has been replaced @slow", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "pace", playing: true, speed: 10 })
     await page.advance(20)
@@ -44,7 +43,7 @@ describe("the dispatcher", () => {
 })
 
 describe("a session", () => {
-  it("idles while it keeps up with the wall clock", async () => {
+  it("idles while it keeps up with the wall clock @slow", async () => {
     const page = await new FakePage().boot()
     const before = page.runCounts[0] ?? 0
     page.send({ type: "pace", playing: true, speed: 1 })
@@ -66,7 +65,7 @@ describe("a session", () => {
     expect(conditionOf(await page.frame(), "node-2")).toBe("down")
   })
 
-  it("refuses an action on a missing host or process", async () => {
+  it("refuses an action on a missing host or process @slow", async () => {
     const page = await new FakePage().boot()
     page.send(
       { type: "act", action: { type: "process/start", host: "node-1", process: "etcd" } },
@@ -79,7 +78,7 @@ describe("a session", () => {
     ])
   })
 
-  it("stops permanently on a failed assertion, and provides a recording", async () => {
+  it("stops permanently on a failed assertion, and provides a recording @slow", async () => {
     const page = await new FakePage().boot(7)
     page.send({ type: "act", action: { type: "host/hang", host: "node-1" } })
     await page.advance()
@@ -105,7 +104,7 @@ describe("a session", () => {
     expect((await page.record()).recording["inputs"]).toEqual([])
   })
 
-  it("follows an action in slow motion, message by message, while playing, then resumes normal speed", async () => {
+  it("follows an action in slow motion, message by message, while playing, then resumes normal speed @slow", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "pace", playing: true, speed: 1 })
     await page.advance(10)
@@ -132,7 +131,7 @@ describe("a session", () => {
     expect(await page.frame()).toMatchObject({ playing: false, following: { on: false } })
   })
 
-  it("produces a history that its recording reproduces, after any playing, following, stepping and skipping", async () => {
+  it("produces a history that its recording reproduces, after any playing, following, stepping and skipping @slow", async () => {
     const page = await new FakePage().boot(5, { nodes: 5 })
     page.send({ type: "pace", playing: true, speed: 300 })
     await page.advance(40)

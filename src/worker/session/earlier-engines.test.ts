@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { inStartingCluster } from "../../teaching/lessons/check/attempts.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"
@@ -32,12 +31,12 @@ async function savedAgain(saved: Saved): Promise<Saved> {
   return again
 }
 
-test("a lesson with a passed experiment names the engine on which it began, however often it is saved", async () => {
+test("a lesson with a passed experiment names the engine on which it began, however often it is saved @slow", async () => {
   const upgraded = await savedAgain({ ...answered("size"), engine: "earlier" })
   expect(await savedAgain(upgraded)).toMatchObject({ engine: engineId, earlierEngines: ["earlier"] })
 })
 
-test("other recordings name no earlier engine", async () => {
+test("other recordings name no earlier engine @slow", async () => {
   expect(await savedAgain(answered("size"))).not.toHaveProperty("earlierEngines")
   expect(await savedAgain({ ...answered("prediction"), engine: "earlier" })).not.toHaveProperty("earlierEngines")
 })

@@ -1,4 +1,3 @@
-// @slow
 import { expect, onTestFinished, test, vi } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { examText, scenarioOf } from "../fixtures/exam.ts"
@@ -40,7 +39,7 @@ const restricted: readonly WorkerRequest[] = [
   { type: "seek", at: seconds(61) },
 ]
 
-test("an exam hides the cause and refuses the sandbox's tools, also when reopened; its result grades cleanly", async () => {
+test("an exam hides the cause and refuses the sandbox's tools, also when reopened; its result grades cleanly @slow", async () => {
   const page = await startExam(examText)
   for (const request of restricted) expect(await isRefused(page, request), JSON.stringify(request)).toBe(true)
   page.send({ type: "run", run: "r", line: "kubectl create namespace shop", follow: true })
@@ -66,7 +65,7 @@ test("the author can allow features, but not replacing the script or rewinding t
   expect(await isRefused(page, { type: "seek", at: seconds(30) })).toBe(true)
 })
 
-test("a timed exam can be submitted early, keeps its solutions secret and grades cleanly", async () => {
+test("a timed exam can be submitted early, keeps its solutions secret and grades cleanly @slow", async () => {
   const check = `{text: secret, expect: "exists('namespace', 'shop')"}`
   const tasks = `  minutes: 90\n  tasks: [{name: a, title: A, text: A, solution: [secret], checks: [${check}]}]\n`
   const timed = examText.replace(/ {2}goals:.*/s, tasks)
@@ -83,7 +82,7 @@ test("a timed exam can be submitted early, keeps its solutions secret and grades
   expect(await grade(scenarioOf(timed), { file: "a", text })).toMatchObject({ status: "ok", points: 1 })
 })
 
-test("an exam's clock keeps running in a hidden tab", async () => {
+test("an exam's clock keeps running in a hidden tab @slow", async () => {
   const page = await startExam(examText)
   const { now } = await page.frame()
   page.isHidden = true
@@ -119,7 +118,7 @@ async function reopen(page: FakePage, text: string): Promise<void> {
   while (!page.last("opened") || (await page.frame()).skipping) await page.advance()
 }
 
-test("a result reports the attempt, the real time and the pauses, including the time that the page was closed", async () => {
+test("a result reports the attempt, the real time and the pauses, including the time that the page was closed @slow", async () => {
   const wait = stopDate()
   const page = await startExam(timedExam("{}"))
   wait(100)
@@ -138,7 +137,7 @@ test("a result reports the attempt, the real time and the pauses, including the 
   })
 })
 
-test("an exam that forbids pausing keeps running, and uses up the time that the page was closed", async () => {
+test("an exam that forbids pausing keeps running, and uses up the time that the page was closed @slow", async () => {
   const wait = stopDate()
   const page = await startExam(timedExam("{pause: false}"))
   const { now, playing, scenarioRun } = await page.frame()
@@ -165,7 +164,7 @@ test("an exam that forbids pausing keeps running, and uses up the time that the 
   )
 })
 
-test("an exam without a diagram still gets its alert", async () => {
+test("an exam without a diagram still gets its alert @slow", async () => {
   const page = await startExam(`apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: paged}

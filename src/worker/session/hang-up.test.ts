@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { micros } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"
@@ -91,7 +90,7 @@ describe("a reload with a command in each of many shells", () => {
   })
 })
 
-test("ends a command on a node that another worker simulates", async () => {
+test("ends a command on a node that another worker simulates @slow", async () => {
   const before = await new FakePage(2).boot(1, { nodes: 1 })
   enter(before, "first", "shell", `${setUp}; sleep 1000`, "node-1")
   await play(before, 1)
@@ -102,7 +101,7 @@ test("ends a command on a node that another worker simulates", async () => {
   expect(textOf(page, "next")).toBe("1 2 /tmp/w\n")
 })
 
-test("starts no branch in the past, but lets the page interrupt the command later", async () => {
+test("starts no branch in the past, but lets the page interrupt the command later @slow", async () => {
   const before = await new FakePage(1).boot(1, { nodes: 1 })
   enter(before, "first", "shell", `${setUp}; sleep 1000`)
   await play(before, 2)

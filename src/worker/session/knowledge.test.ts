@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
@@ -32,7 +31,7 @@ async function startDrill(): Promise<{ readonly page: FakePage; readonly first: 
   return { page, first: await look(page, { type: "play", input: { type: "play/start", script } }, until(80)) }
 }
 
-test("shows nothing of the cluster before a command, and refuses to explain it", async () => {
+test("shows nothing of the cluster before a command, and refuses to explain it @slow", async () => {
   const { page, first } = await startDrill()
   expect(first).toMatchObject({
     policy: { level: "Commands" },
@@ -47,7 +46,7 @@ test("shows nothing of the cluster before a command, and refuses to explain it",
   expect(page.last("refused")).toMatchObject({ id: 1, why: { say: "knowledge/hidden" } })
 })
 
-test("shows what each command printed, marks it stale, and follows a rewind and a reload", async () => {
+test("shows what each command printed, marks it stale, and follows a rewind and a reload @slow", async () => {
   const { page } = await startDrill()
   const listed = await look(page, run("kubectl get pods"), until(81))
   expect(listed.pods).toMatchObject([{ status: "Running", ready: "1/1", node: "", image: "", seen: { stale: false } }])
@@ -72,7 +71,7 @@ test("shows what each command printed, marks it stale, and follows a rewind and 
   expect(rewound.pods).toEqual(listed.pods)
 })
 
-test("forgets an object that a later list leaves out, but not one that a selector left out", async () => {
+test("forgets an object that a later list leaves out, but not one that a selector left out @slow", async () => {
   const { page } = await startDrill()
   await look(page, run("kubectl get deployments"), until(81))
   const filtered = await look(page, run("kubectl delete deployment web; kubectl get deployments -l a=b"), until(83))
@@ -80,7 +79,7 @@ test("forgets an object that a later list leaves out, but not one that a selecto
   expect((await look(page, run("kubectl get deployments"), until(84))).gone).toEqual(["deployments/default/web"])
 })
 
-test("reveals the API's objects without the machines, and then everything with a hint", async () => {
+test("reveals the API's objects without the machines, and then everything with a hint @slow", async () => {
   const { page, first } = await startDrill()
   const { hash } = await page.record()
   const api = await look(page, { type: "knowledge", level: "API", run: first.scenarioRun?.begunAt as Micros })

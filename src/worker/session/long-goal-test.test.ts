@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"
@@ -32,7 +31,7 @@ test.each<[string, WorkerRequest[]]>([
   ["a command", [branch, command]],
   ["a command in the past", [command]],
   ["a single step", [branch, { type: "step" }]],
-])("the engine does not look hung while %s waits for a goal's test", async (_, requests) => {
+])("the engine does not look hung while %s waits for a goal's test @slow", async (_, requests) => {
   const page = await beforeTest()
   const { progressReports } = page
   page.send(...requests)

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, it } from "vitest"
 import { micros, seconds } from "../../core/base/time.ts"
 import { readSaved } from "../../world/cluster/recording/read.ts"
@@ -41,7 +40,7 @@ beforeAll(async () => {
   saved = page.last("saved")?.saved as Saved
 })
 
-it("saves moments with the cluster, and returns them when it is opened", async () => {
+it("saves moments with the cluster, and returns them when it is opened @slow", async () => {
   const other = new FakePage(1)
   other.send({ type: "open", id: 0, from: { type: "file", text: JSON.stringify(saved) } })
   while (!other.last("opened")) await other.advance()

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { micros } from "../../core/base/time.ts"
 import { replay } from "../../world/cluster/cluster.ts"
@@ -68,7 +67,7 @@ const freshReplayHash = ({ recording, now }: Recorded): string => {
   return "error" in world ? world.error : world.hash()
 }
 
-describe("history", () => {
+describe("history @slow", () => {
   it("forks on a change in the past, and both branches match their inputs", async () => {
     const page = await crashed()
     const first = await page.record()
@@ -135,7 +134,7 @@ describe("history", () => {
 })
 
 describe("a seek", () => {
-  it("pauses, stops following and interrupts a running command", async () => {
+  it("pauses, stops following and interrupts a running command @slow", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "pace", playing: true, speed: 1 })
     await page.advance(10)
@@ -152,7 +151,7 @@ describe("a seek", () => {
     expect(page.last("output")).toBeUndefined()
   })
 
-  it("is superseded by a later one: of ten sent together, only the last takes effect", async () => {
+  it("is superseded by a later one: of ten sent together, only the last takes effect @slow", async () => {
     const page = await crashed()
     const before = page.forks
     for (let i = 1; i <= 10; i++) page.send({ type: "seek", at: second(60 + 4 * i) })
@@ -161,7 +160,7 @@ describe("a seek", () => {
     expect(page.forks - before).toBeLessThanOrEqual(2)
   })
 
-  it("that precedes a fork is not superseded by a later seek", async () => {
+  it("that precedes a fork is not superseded by a later seek @slow", async () => {
     const page = await crashed()
     page.send({ type: "seek", at: second(80) }, { type: "fork" }, { type: "seek", at: second(70) })
     await page.advance(50)
@@ -203,7 +202,7 @@ describe("a seek", () => {
 })
 
 describe("a saved world", () => {
-  it("reopens at the same time, with the same hash, branches and event log", async () => {
+  it("reopens at the same time, with the same hash, branches and event log @slow", async () => {
     const page = await crashed()
     await seek(page, 90)
     page.send({ type: "act", action: { type: "host/hang", host: "node-3" } })
@@ -235,7 +234,7 @@ describe("a saved world", () => {
     expect((await page.record()).hash).toBe(hash)
   })
 
-  it("opens from a link at the same time, with the sender's view", async () => {
+  it("opens from a link at the same time, with the sender's view @slow", async () => {
     const page = await crashed()
     await seek(page, 70)
     const view = { selection: "nodes/node-2" }
@@ -250,7 +249,7 @@ describe("a saved world", () => {
     expect(await again.record()).toMatchObject({ now: second(70), hash: (await page.record()).hash })
   })
 
-  it("reports a history whose hash does not match", async () => {
+  it("reports a history whose hash does not match @slow", async () => {
     const page = await crashed()
     const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
     const again = new FakePage()
@@ -283,7 +282,7 @@ describe("a saved world", () => {
 })
 
 describe("two branches", () => {
-  it("are compared by their differing tolerationSeconds and by the Pods that result", async () => {
+  it("are compared by their differing tolerationSeconds and by the Pods that result @slow", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: web, follow: false })
     await play(page, 30)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../core/base/assert.ts"
 import { readLesson } from "../../teaching/lessons/read/lesson.ts"
@@ -7,7 +6,7 @@ import { FakePage } from "../fixtures/page.ts"
 import type { PreparedStart } from "../protocol/lesson-opening.ts"
 import { prepareLesson } from "./prepare-lesson.ts"
 
-test("with or without the snapshot, the engine reaches the state that the page was shown", async () => {
+test("with or without the snapshot, the engine reaches the state that the page was shown @slow", async () => {
   const lesson = readLesson(filesIn("lessons/01-start"), "en")
   assert(!("problems" in lesson), "the first lesson is valid")
   const { start, takeSnapshot } = await prepareLesson(lesson)

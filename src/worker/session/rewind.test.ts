@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"
@@ -56,7 +55,7 @@ test.each<[string, () => Promise<FakePage>]>([
   ["in one worker", () => withTraffic(1)],
   ["in two workers", () => withTraffic(2)],
   ["restored from a snapshot", async () => reopened(await withTraffic(1))],
-])("a seek to the start shows no later objects or traffic: %s", { timeout: 60_000 }, async (_, open) => {
+])("a seek to the start shows no later objects or traffic: %s @slow", { timeout: 60_000 }, async (_, open) => {
   const page = await open()
   const later = await shownAt(page, seconds(790))
   expect(later).toEqual(expect.arrayContaining(["nodes/node-1", "deployments/default/web", "flows/web"]))
@@ -65,7 +64,7 @@ test.each<[string, () => Promise<FakePage>]>([
   expect(await shownAt(page, seconds(790))).toEqual(later)
 })
 
-test("a seek within an etcd outage keeps the last known objects", { timeout: 60_000 }, async () => {
+test("a seek within an etcd outage keeps the last known objects @slow", { timeout: 60_000 }, async () => {
   const page = await withTraffic(1)
   await shownAt(page, seconds(80))
   page.send({ type: "act", action: { type: "host/crash", host: "control-plane" } })

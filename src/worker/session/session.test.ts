@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { textAt } from "../../core/base/json-path.ts"
 import { headStart } from "../../world/cluster/epoch.ts"
@@ -49,7 +48,7 @@ async function run(page: FakePage, line: string, stdin?: string): Promise<PageSt
   return new PageState().take(page.responses)
 }
 
-it("a manifest applied on the laptop creates Pods and a Service with endpoints, and replays from the recording", async () => {
+it("a manifest applied on the laptop creates Pods and a Service with endpoints, and replays from the recording @slow", async () => {
   const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   expect(seen.output).toEqual([
@@ -97,7 +96,7 @@ it("a manifest applied on the laptop creates Pods and a Service with endpoints, 
   expect("error" in again ? again.error : again.hash()).toBe(hash)
 })
 
-it("an action during a new cluster's first minute is deferred to the end of that minute, where it is visible", async () => {
+it("an action during a new cluster's first minute is deferred to the end of that minute, where it is visible @slow", async () => {
   const page = await new FakePage().boot(1)
   page.send(
     { type: "boot", id: 0, seed: 2, topology: {} },
@@ -109,7 +108,7 @@ it("an action during a new cluster's first minute is deferred to the end of that
   expect(page.last("recorded")?.recording).toMatchObject({ seed: 2, inputs: [{ at: headStart + 1 }] })
 })
 
-it("requests to validate a manifest (check) or run a read-only command (peek) are answered by ID and do not change the history", async () => {
+it("requests to validate a manifest (check) or run a read-only command (peek) are answered by ID and do not change the history @slow", async () => {
   const page = await new FakePage().boot(1)
   const { hash } = await page.record()
   page.send(
@@ -162,7 +161,7 @@ it("requests to validate a manifest (check) or run a read-only command (peek) ar
   expect((page.last("recorded") as { recording: { inputs?: unknown } }).recording.inputs).toEqual([])
 })
 
-it("custom kinds work in validation, describe and completion", async () => {
+it("custom kinds work in validation, describe and completion @slow", async () => {
   const page = await new FakePage().boot(1)
   const widget = "apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: one}\nspec: {size: many, colour: red}\n"
   page.send({ type: "check", id: 1, text: widget })
@@ -197,7 +196,7 @@ it("custom kinds work in validation, describe and completion", async () => {
   expect(page.last("completed")).toMatchObject({ candidates: [{ text: "one" }] })
 })
 
-it("refuses input beyond the recording's text limit", async () => {
+it("refuses input beyond the recording's text limit @slow", async () => {
   const page = await new FakePage().boot(1)
   for (let i = 0; i < 23; i++)
     page.send({ type: "run", run: `${i}`, line: "true", stdin: "#".repeat(999_000), follow: false })
@@ -206,7 +205,7 @@ it("refuses input beyond the recording's text limit", async () => {
   expect(page.last("refused")).toMatchObject({ why: { say: "world/full" }, next: "full" })
 })
 
-it("refuses oversized standard input with a reason, and ends the command", async () => {
+it("refuses oversized standard input with a reason, and ends the command @slow", async () => {
   const page = await new FakePage().boot(1)
   page.send({ type: "run", run: "1", line: "kubectl apply -f -", stdin: "a".repeat(10_000_001), follow: false })
   await page.advance()
@@ -214,7 +213,7 @@ it("refuses oversized standard input with a reason, and ends the command", async
   expect(page.last("output")).toMatchObject({ outputs: [{ type: "terminal/end", run: "1", exit: 1 }] })
 })
 
-it("runs console commands in another worker, and ends them when the machine loses power", async () => {
+it("runs console commands in another worker, and ends them when the machine loses power @slow", async () => {
   const page = await new FakePage().boot(1)
   page.send(
     { type: "run", run: "a", line: "hostname; systemctl stop kubelet", host: "node-2", follow: false },
@@ -241,7 +240,7 @@ it("runs console commands in another worker, and ends them when the machine lose
   ])
 })
 
-it("completes commands and paths on a machine's console, with or without an existing shell", async () => {
+it("completes commands and paths on a machine's console, with or without an existing shell @slow", async () => {
   const page = await new FakePage().boot(1)
   const completed = async (host: string, line: string): Promise<unknown> => {
     page.send({ type: "complete", id: 1, shell: "s", host, line, cursor: line.length })
@@ -311,7 +310,7 @@ async function skim(page: FakePage, until: string): Promise<readonly EventLogLin
   return lines()
 }
 
-it("logs how a deleted Pod is replaced, and by which components", async () => {
+it("logs how a deleted Pod is replaced, and by which components @slow", async () => {
   const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [victim] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
@@ -333,7 +332,7 @@ it("logs how a deleted Pod is replaced, and by which components", async () => {
   })
 })
 
-it("skips the idle toleration period between a node becoming unreachable and the eviction of its Pods", async () => {
+it("skips the idle toleration period between a node becoming unreachable and the eviction of its Pods @slow", async () => {
   const page = await new FakePage().boot(1)
   await run(page, "kubectl apply -f -", web)
   page.send({ type: "act", action: { type: "host/crash", host: "node-2" } })
@@ -351,7 +350,7 @@ it("skips the idle toleration period between a node becoming unreachable and the
   expect(Math.max(...gaps)).toBeLessThan(305)
 })
 
-it("sends a watched container's log from the worker that runs its node, and again only when it changes", async () => {
+it("sends a watched container's log from the worker that runs its node, and again only when it changes @slow", async () => {
   const page = await new FakePage().boot(1)
   const seen = await run(page, "kubectl apply -f -", web)
   const [pod] = [...seen.pods.values()].filter(({ namespace }) => namespace === "default")
@@ -364,7 +363,7 @@ it("sends a watched container's log from the worker that runs its node, and agai
   expect((await page.frame(key)).objects).toEqual([log])
 })
 
-it("completes commands without changing the history", async () => {
+it("completes commands without changing the history @slow", async () => {
   const page = await new FakePage().boot(1)
   await run(page, "mkdir shop; echo a > shop/web.yaml")
   const before = await page.record()

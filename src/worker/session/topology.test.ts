@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { replay } from "../../world/cluster/cluster.ts"
 import type { Recording } from "../../core/sim/recording.ts"
@@ -23,7 +22,7 @@ async function machinesAfter(page: FakePage, ...actions: readonly Action[]): Pro
   return machinesOf(page.responses)
 }
 
-describe("added and removed machines", () => {
+describe("added and removed machines @slow", () => {
   it("get unused names and addresses, and disappear with their zone", async () => {
     const page = await new FakePage().boot()
     expect(await machinesAfter(page)).toEqual([
@@ -68,7 +67,7 @@ it.each<[string, Action]>([
   ["zone/unknown Mars zone-a zone-z", { type: "topology/add-node", zone: "Mars" }],
   ["zone/plane zone-a", { type: "topology/remove-zone", zone: "zone-a" }],
   ["zone/empty zone-x", { type: "topology/remove-zone", zone: "zone-x" }],
-])("refuses an invalid topology change: %s", async (reason, action) => {
+])("refuses an invalid topology change: %s @slow", async (reason, action) => {
   const page = await new FakePage().boot()
   await machinesAfter(page, action)
   const { say = "", about = {} } = page.last("refused")?.why ?? {}
@@ -76,7 +75,7 @@ it.each<[string, Action]>([
   expect((await page.record()).recording["inputs"]).toEqual([])
 })
 
-it("refuses a 27th zone, and actions on a removed machine", async () => {
+it("refuses a 27th zone, and actions on a removed machine @slow", async () => {
   const page = await new FakePage().boot()
   await machinesAfter(page, ...Array.from({ length: 24 }, (): Action => ({ type: "topology/add-zone" })))
   expect(page.last("refused")).toMatchObject({ why: { say: "zone/many", about: { max: 26 } }, next: "room" })

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
@@ -81,7 +80,7 @@ describe("the cloud controller manager", () => {
     expect(lab.balancers()).toEqual(["default/web 203.0.113.10 node-2"])
   })
 
-  it("changes nothing while the cloud API is down, and catches up afterwards", () => {
+  it("changes nothing while the cloud API is down, and catches up afterwards @slow", () => {
     const lab = new CloudLab(1, { nodes: 2 })
     lab.shell(exposeWeb, seconds(15))
     lab.act("cloud", "process/stop", "cloud-api")
@@ -127,7 +126,7 @@ describe("the cluster autoscaler", () => {
     "kubectl create deployment big --image=nginx --replicas=0; kubectl set resources deployment big --requests=cpu=3; kubectl scale deployment big --replicas=3"
   const hurry = `kubectl -n kube-system get deployment cluster-autoscaler -o yaml | sed 's/=10m/=30s/' | kubectl replace -f -`
 
-  it("adds nodes up to its limit, and removes one only when its Pods may move", () => {
+  it("adds nodes up to its limit, and removes one only when its Pods may move @slow", () => {
     const lab = new CloudLab(1, { nodes: 1, autoscaledNodes: 1 })
     lab.shell(`${hurry}; ${grow}`, seconds(80))
     expect(
@@ -146,7 +145,7 @@ describe("the cluster autoscaler", () => {
     expect(lab.nodes()).toEqual(["control-plane", "node-1"])
   })
 
-  it("has the same history in two shards", () => {
+  it("has the same history in two shards @slow", () => {
     const topology = { ...defaultTopology, nodes: 1, autoscaledNodes: 1 }
     const [whole, sharded] = [1, 2].map((shards) => {
       const { setup, split } = openCluster(topology, { epochMicros, shards })

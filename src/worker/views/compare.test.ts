@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
@@ -104,7 +103,7 @@ it("lists objects in both branches first, spec changes before status changes, an
   expect([differences.length, more]).toEqual([200, 103])
 })
 
-it("yields to other tasks while it replays a branch, both from a checkpoint and beyond the branch's end", async () => {
+it("yields to other tasks while it replays a branch, both from a checkpoint and beyond the branch's end @slow", async () => {
   const history = await openHistory(defaultTopology, 1)
   await runTo(history, seconds(20))
   const left = history.branch.id

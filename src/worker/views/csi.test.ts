@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { viewHosts } from "../observers/host-view.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
@@ -46,7 +45,7 @@ function contested(): Laptop {
   return laptop
 }
 
-it("forces the detach from a dead node six minutes after its Pod is gone, and the data follows", () => {
+it("forces the detach from a dead node six minutes after its Pod is gone, and the data follows @slow", () => {
   const laptop = contested()
   expect(laptop.exec("kubectl describe pod second")).toMatch(/Multi-Attach .* Volume is already used by pod\(s\) first/)
   laptop.machine("node-1", { type: "host/crash" })
@@ -58,7 +57,7 @@ it("forces the detach from a dead node six minutes after its Pod is gone, and th
   expect(laptop.exec("kubectl exec second -- cat /data/log")).toBe("first\nsecond\n[0]")
 })
 
-it("detaches at once from a node that is out of service, and a container that still runs there cannot write", () => {
+it("detaches at once from a node that is out of service, and a container that still runs there cannot write @slow", () => {
   const laptop = contested()
   const rule = { id: "cut", from: ["node-1"], to: ["*"], effect: { type: "partition" } }
   laptop.world.input(actorId(outside, 0), { type: "net/rule", rule } as Body)
@@ -72,7 +71,7 @@ it("detaches at once from a node that is out of service, and a container that st
   expect(laptop.exec("kubectl get node node-1 -o jsonpath={.status.volumesInUse}")).toBe("[0]")
 })
 
-it("keeps a mounted disk through a kubelet restart and a reboot, and a retained one for a new claim", () => {
+it("keeps a mounted disk through a kubelet restart and a reboot, and a retained one for a new claim @slow", () => {
   const laptop = new Laptop({ nodes: 1 })
   apply(laptop, `${claim("data")}\n---${pod("first", "node-1")}`)
   laptop.machine("node-1", { type: "process/kill", process: "kubelet" })

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test, vi } from "vitest"
 import { ObjectIndex } from "./graph/object-index.ts"
 import { everything, openCluster } from "../fixtures/diagram.ts"
@@ -6,7 +5,7 @@ import { everything, openCluster } from "../fixtures/diagram.ts"
 const createWeb = "kubectl create deployment web --image=nginx:1.27 --replicas=2"
 
 test.each(["", "--bump-revision 1000000000 --mark-compacted"])(
-  "the diagram follows a restore of an external etcd %s",
+  "the diagram follows a restore of an external etcd %s @slow",
   async (flags) => {
     const { run, object, diagram } = await openCluster({ nodes: 1, etcdTopology: "external" })
     const pki = "/etc/kubernetes/pki/etcd"
@@ -22,7 +21,7 @@ test.each(["", "--bump-revision 1000000000 --mark-compacted"])(
   },
 )
 
-test("broken references and unschedulable Pods carry their reasons", async () => {
+test("broken references and unschedulable Pods carry their reasons @slow", async () => {
   const { run, object, diagram, look } = await openCluster()
   const manifest = `
 { apiVersion: v1, kind: Pod, metadata: { name: app, labels: { app: web } }, spec: {
@@ -60,7 +59,7 @@ test("broken references and unschedulable Pods carry their reasons", async () =>
   expect(diagram.pod?.containers).toMatchObject([{ type: "app", look: "ready" }])
 })
 
-test("a rollout has an old and a new ReplicaSet, and the sequence shows who wrote what", async () => {
+test("a rollout has an old and a new ReplicaSet, and the sequence shows who wrote what @slow", async () => {
   const { run, diagram } = await openCluster()
   await run(createWeb)
   const writes = diagram.sequence?.messages.filter(({ essential, label }) => essential && label.startsWith("POST"))
@@ -106,7 +105,7 @@ test("the sequence shows the CRI calls that start a Pod, and how cri-dockerd pas
   ])
 })
 
-test("partitioning etcd's leader causes a logged election, and a second failure loses quorum", async () => {
+test("partitioning etcd's leader causes a logged election, and a second failure loses quorum @slow", async () => {
   const { look, after, diagram } = await openCluster({ controlPlanes: 3, nodes: 1 })
   // The log of the first minute takes several frames.
   while ((await look()).lines.length > 0);
@@ -126,7 +125,7 @@ test("partitioning etcd's leader causes a logged election, and a second failure 
   expect(diagram.etcd).toMatchObject({ state: "noQuorum", available: 1, quorum: 2 })
 })
 
-test("a second branch runs in lockstep, and no view changes the history", async () => {
+test("a second branch runs in lockstep, and no view changes the history @slow", async () => {
   const hashes = []
   for (const isWatched of [true, false]) {
     const { page, run, look } = await openCluster({}, isWatched ? everything : { parts: [], hiddenNamespaces: [] })
@@ -154,7 +153,7 @@ test("a view that throws reports the error and recovers, while the cluster keeps
   expect(object("deployments/default/web")?.count).toBe("2/2")
 })
 
-test("Pods show a missing node or scheduler, their ControllerRevision and their eviction time", async () => {
+test("Pods show a missing node or scheduler, their ControllerRevision and their eviction time @slow", async () => {
   const { run, after, diagram, object } = await openCluster({}, { ...everything, parts: ["graph", "controlPlane"] })
   const containers = "containers: [{ name: c, image: nginx }]"
   const spec = (app: string) => `updateStrategy: { type: OnDelete }, selector: { matchLabels: { app: ${app} } },
@@ -182,7 +181,7 @@ test("Pods show a missing node or scheduler, their ControllerRevision and their 
   ])
 })
 
-test("a container that its CPU limit holds back is marked until the limit is raised", async () => {
+test("a container that its CPU limit holds back is marked until the limit is raised @slow", async () => {
   const { run, object, diagram } = await openCluster()
   const manifest = `---
 { apiVersion: v1, kind: Pod, metadata: { name: busy }, spec: { containers: [
@@ -195,7 +194,7 @@ test("a container that its CPU limit holds back is marked until the limit is rai
   expect(object("pods/default/busy")?.detail).toEqual({ say: "noOwner" })
 })
 
-test("a Service whose target port is closed says so, unless causes are hidden", async () => {
+test("a Service whose target port is closed says so, unless causes are hidden @slow", async () => {
   const { run, look, page, object } = await openCluster({ nodes: 1 })
   await run(`sleep 8; ${createWeb}; for p in 80 81; do kubectl expose deploy web --name=to-$p --port=$p; done`, 30)
   expect(object("services/default/to-80")).toMatchObject({ look: "ready", problem: undefined })
@@ -210,7 +209,7 @@ test("a Service whose target port is closed says so, unless causes are hidden", 
   expect(object("services/default/to-81")).toMatchObject({ look: "ready", problem: undefined })
 })
 
-test("an image has the same digest on the laptop, in the registry, in a node's cache and on its Pod", async () => {
+test("an image has the same digest on the laptop, in the registry, in a node's cache and on its Pod @slow", async () => {
   const { run, diagram, object } = await openCluster({ nodes: 1 }, { ...everything, withImages: true })
   const image = "registry.internal/site:1"
   await run(`echo FROM nginx:1.27 | docker build -t ${image} - && docker push ${image}`, 30)
@@ -224,7 +223,7 @@ test("an image has the same digest on the laptop, in the registry, in a node's c
   expect(diagram.graph?.dockerContainers).toMatchObject([{ status: "Exited (137)", look: "failed", ports: [] }])
 })
 
-test("a quota shows how much of each limit is used", async () => {
+test("a quota shows how much of each limit is used @slow", async () => {
   const { run, object } = await openCluster({ nodes: 1 })
   await run(`sleep 8; kubectl create quota team --hard=pods=8; ${createWeb}`)
   expect(object("resourcequotas/default/team")?.gauges).toEqual([{ name: "pods", percent: 25, text: "2/8" }])
@@ -239,7 +238,7 @@ test("cards do not blame a corrected image for the old pull error", async () => 
   expect(diagram.pod?.containers[0]?.problem).toBeUndefined()
 })
 
-test("the graph has the calls that Pods make, unless causes are hidden", async () => {
+test("the graph has the calls that Pods make, unless causes are hidden @slow", async () => {
   const { run, look, page, diagram } = await openCluster({ nodes: 1 })
   await run("kubectl run api --image=nginx --port=80 --expose")
   await run("kubectl run client --image=busybox -- sh -c 'while true; do wget -qO- api; sleep 1; done'")
@@ -250,7 +249,7 @@ test("the graph has the calls that Pods make, unless causes are hidden", async (
   expect(diagram.graph?.calls).toBeUndefined()
 })
 
-test("a Service's card has its node port, no partial list of labels, and the finalizer that holds it", async () => {
+test("a Service's card has its node port, no partial list of labels, and the finalizer that holds it @slow", async () => {
   const { run, object } = await openCluster()
   const card = () => object("services/default/carts")
   await run("kubectl create deployment web --image=nginx; kubectl create job cache --image=redis", 5)

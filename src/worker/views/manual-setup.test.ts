@@ -1,10 +1,9 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { Frame } from "../protocol/protocol.ts"
 
-test("the page shows machines that form no cluster yet, and then the cluster that kubeadm creates", async () => {
+test("the page shows machines that form no cluster yet, and then the cluster that kubeadm creates @slow", async () => {
   const page = await new FakePage(1).boot(1, { setup: "manual", nodes: 1 })
   const look = async (): Promise<Frame> => {
     const parts = ["graph", "etcd", "controlPlane", "pod", "sequence"] as const

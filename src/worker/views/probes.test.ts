@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { everything, openCluster } from "../fixtures/diagram.ts"
@@ -8,7 +7,7 @@ const apply = "sleep 8; kubectl apply -f -"
 const breakPod = "kubectl exec deploy/web -- rm /usr/share/nginx/html/index.html"
 const cards = { ...everything, parts: ["graph", "pod"] } as const
 
-test("the Pod view counts failed probes while the Pod is ready, unless machines' real state is hidden", async () => {
+test("the Pod view counts failed probes while the Pod is ready, unless machines' real state is hidden @slow", async () => {
   const { run, look, page, diagram } = await openCluster({ nodes: 1 }, cards)
   await run(apply, 30, web)
   expect(diagram.pod?.containers[0]?.probes).toEqual([{ type: "readiness", action: "GET :80/", passing: true }])
@@ -24,7 +23,7 @@ test("the Pod view counts failed probes while the Pod is ready, unless machines'
   expect(diagram.pod?.containers[0]?.probes).toEqual([{ type: "readiness", action: "GET :80/", passing: false }])
 })
 
-test("the Sequence view follows an action through the probes that it started", async () => {
+test("the Sequence view follows an action through the probes that it started @slow", async () => {
   const { run, look, diagram } = await openCluster({ nodes: 1 }, cards)
   await run(apply, 60, web.replace(/readinessProbe.*/, "livenessProbe: {tcpSocket: {port: 81}}"))
   for (let frame = 0; frame < 5; frame++) await look({ parts: ["sequence"] })
@@ -32,7 +31,7 @@ test("the Sequence view follows an action through the probes that it started", a
   expect(diagram.sequence?.truncated).toBe(false)
 })
 
-test("a card says that a liveness probe restarted its container, but not after a rewind", async () => {
+test("a card says that a liveness probe restarted its container, but not after a rewind @slow", async () => {
   const { run, look, page, diagram } = await openCluster({ nodes: 1 }, cards)
   const before = await run(apply, 30, web.replace("readinessProbe", "livenessProbe"))
   const after = await run(breakPod, 40)
@@ -49,7 +48,7 @@ test("a card says that a liveness probe restarted its container, but not after a
 test.each([
   ["livenessProbe", "stoppedByLiveness"],
   ["startupProbe", "stoppedByStartup"],
-])("cards name the %s behind a crash loop, unless causes are hidden", async (probe, say) => {
+])("cards name the %s behind a crash loop, unless causes are hidden @slow", async (probe, say) => {
   const { run, look, page, diagram } = await openCluster({ nodes: 1 }, cards)
   await run(apply, 600, web.replace(/readinessProbe.*/, `${probe}: {tcpSocket: {port: 81}, periodSeconds: 1}`))
   const problems = (): readonly unknown[] =>

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, test } from "vitest"
 import { deployedRevision, trackingAnnotation } from "../../core/api/argocd.ts"
 import { assert } from "../../core/base/assert.ts"
@@ -83,7 +82,7 @@ function throughSnapshot(checkpoint: WorldCheckpoint): WorldCheckpoint {
   return readSnapshot(step.value, snapshotFormat) as WorldCheckpoint
 }
 
-test("a sync continues identically from a checkpoint and from a snapshot", () => {
+test("a sync continues identically from a checkpoint and from a snapshot @slow", () => {
   const files = { "a.yaml": configMap("a"), "web.yaml": annotated(web(), { "sync-wave": "1" }) }
   laptop.deploy("restore", files, { syncPolicy: { automated: null } })
   const { world } = laptop

@@ -1,11 +1,10 @@
-// @slow
 import { expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 
 const replicas = (laptop: Laptop, name: string): number =>
   Number(laptop.exec(`kubectl get deploy ${name} -o jsonpath='{.spec.replicas}'`, 1).replace("[0]", ""))
 
-it("scales up as the load grows, and scales down five minutes after it ends", () => {
+it("scales up as the load grows, and scales down five minutes after it ends @slow", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.exec("kubectl apply -f autoscaling.yaml", 90)
   expect(replicas(laptop, "busy")).toBe(2)

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { millis, seconds } from "../../core/base/time.ts"
 import type { Page } from "../../commands/browser/contract.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { HttpRequest } from "../../machine/net/http.ts"
@@ -30,7 +29,7 @@ const readyNodes = (world: World): string[] =>
       : [],
   )
 
-describe("a cluster", () => {
+describe("a cluster @slow", () => {
   it("boots until all its nodes are ready, within seconds", () => {
     const world = worldOf()
     world.run(seconds(5))

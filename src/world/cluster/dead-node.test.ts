@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
@@ -56,7 +55,7 @@ describe("a node that dies", () => {
     ["the default 300 s", undefined, 300],
     ["the 30 s that its Pods tolerate", 30, 30],
   ])(
-    "gets no traffic once it is Unknown, and has its Pods replaced after %s",
+    "gets no traffic once it is Unknown, and has its Pods replaced after %s @slow",
     (_what, tolerationSeconds, tolerated) => {
       const lab = serving(tolerationSeconds)
       expect(served(lab)).toEqual(["node-1", "node-2", "node-3"])

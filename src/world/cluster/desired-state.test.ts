@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
 import { deployments, Lab, nginx } from "../../dev/testing/lab.ts"
@@ -58,7 +57,7 @@ describe("desired state", () => {
     ])
   })
 
-  it("is reached after the control plane components are killed and a node restarts", () => {
+  it("is reached after the control plane components are killed and a node restarts @slow", () => {
     const lab = new Lab(4)
     lab.request("POST", deployments, nginx())
     lab.run(seconds(2))

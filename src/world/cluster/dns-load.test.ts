@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 
@@ -47,12 +46,12 @@ describe("a lookup", () => {
     expect(queriesOf(laptop, "dig +search kubernetes.default")).toBe("A A")
   })
 
-  it("asks only for A in an earlier profile", () => {
+  it("asks only for A in an earlier profile @slow", () => {
     expect(queriesOf(withOneServer(5), "curl -s example.com; nslookup kubernetes")).toBe("A A A A A")
   })
 })
 
-describe("CoreDNS", () => {
+describe("CoreDNS @slow", () => {
   /** Each lookup stands for 200 queries, and there are up to 20 lookups a second. */
   function underLoad(resources: string): Laptop {
     const laptop = withOneServer()

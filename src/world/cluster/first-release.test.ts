@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "./headless-cluster.ts"

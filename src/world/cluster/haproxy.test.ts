@@ -1,10 +1,9 @@
-// @slow
 import { assert } from "../../core/base/assert.ts"
 import { expect, it } from "vitest"
 import { boot } from "./headless-cluster.ts"
 import { readTopology } from "./topology.ts"
 
-it("obeys haproxy.cfg in front of API servers with an external etcd", () => {
+it("obeys haproxy.cfg in front of API servers with an external etcd @slow", () => {
   const topology = readTopology({ profile: 3, controlPlanes: 3, etcdTopology: "external", nodes: 1 })
   assert(!("error" in topology), "the topology is valid")
   const cluster = boot(topology)

@@ -1,4 +1,3 @@
-// @slow
 // Compares the ingress controller with a real nginx. e2e/reference/nginx/README.md describes the table.
 import { readFileSync } from "node:fs"
 import { beforeAll, expect, it } from "vitest"
@@ -124,7 +123,7 @@ beforeAll(() => {
   log = laptop.exec(`kubectl logs -n ingress-nginx ${pod}`).split("\n")
 }, 120_000)
 
-it.each(rows)("$title", (row) => {
+it.each(rows)("$title @slow", (row) => {
   const [, status, seconds] = new RegExp(`^${row.name} (\\d+) (\\S+)$`, "m").exec(responses) ?? []
   const lines = log.filter((line) => line.includes(` /${row.name} HTTP`))
   const [, addresses = "", statuses = ""] = /\] \[\] (-|.*?[^,]) (.*)$/.exec(lines.at(-1) ?? "") ?? []

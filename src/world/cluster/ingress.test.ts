@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 import type { Ingress } from "../../kubernetes/addons/ingress-nginx/ingress.ts"
@@ -6,7 +5,7 @@ import { chooseRoute } from "../../kubernetes/addons/ingress-nginx/routes.ts"
 
 const visit = { headers: {}, draw: () => 0, hasEndpoints: () => true }
 
-it("routes Ingress traffic from every node once a controller is running", () => {
+it("routes Ingress traffic from every node once a controller is running @slow", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.exec("kubectl apply -f ingress.yaml", 25)
   expect(laptop.exec("curl -s -m 3 node-1")).toBe("[7]")

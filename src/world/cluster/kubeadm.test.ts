@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds } from "../../core/base/time.ts"
@@ -16,7 +15,7 @@ const token = "--token abcdef.0123456789abcdef"
 const join = (address: string): string =>
   `kubeadm join ${address}:6443 ${token} --discovery-token-unsafe-skip-ca-verification`
 
-it("builds a highly available cluster, which survives the reset of its first node", () => {
+it("builds a highly available cluster, which survives the reset of its first node @slow", () => {
   const key = `--certificate-key ${"ab".repeat(32)}`
   const session = String.raw`
 $ kubectl get nodes
@@ -135,7 +134,7 @@ expect 10\.200\.0\.1[^]*^ok
   expect(runCase(session, topologyOf({ setup: "manual" }))).toEqual([])
 })
 
-it("enforces the skew policy, and upgrades the add-ons with the last control plane node", () => {
+it("enforces the skew policy, and upgrades the add-ons with the last control plane node @slow", () => {
   const install = (minor: number): string =>
     `sed -i 's/v1.3./v1.${minor}/' /etc/apt/sources.list.d/kubernetes.list && apt-get update && apt-get install -y --allow-change-held-packages kubeadm`
   const session = String.raw`
@@ -162,7 +161,7 @@ reject Ready .* v1.35
   expect(runCase(session, topologyOf({ version: "1.34", controlPlanes: 2, etcd: 1 }))).toEqual([])
 })
 
-it("upgrades from 1.36 to 1.37 and on to 1.38, as kubernetes.io's guide does", () => {
+it("upgrades from 1.36 to 1.37 and on to 1.38, as kubernetes.io's guide does @slow", () => {
   const install = (version: string, ...names: readonly string[]): string =>
     `sudo apt-mark unhold ${names.join(" ")} && sudo apt-get update && sudo apt-get install -y ${names.map((name) => `${name}='${version}-*'`).join(" ")} && sudo apt-mark hold ${names.join(" ")}`
   const selectRepository = (minor: number): string =>
@@ -207,7 +206,7 @@ expect control-plane +Ready .* v${version}.*\nnode-1 +Ready .* v${version}
   expect(runCase(session, topologyOf({ setup: "manual", nodes: 1, version }))).toEqual([])
 })
 
-it("rotates a kubelet's client certificate before it expires, and leaves its kubeconfig alone", () => {
+it("rotates a kubelet's client certificate before it expires, and leaves its kubeconfig alone @slow", () => {
   const cluster = boot(topologyOf({ nodes: 1 }))
   const edit = "sed -i 's/- --leader-elect=true/- --cluster-signing-duration=10m/'"
   cluster.command(`${edit} /etc/kubernetes/manifests/kube-controller-manager.yaml`, { host: "control-plane" })

@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { readSnapshot } from "../../core/sim/snapshot/read.ts"
@@ -181,7 +180,7 @@ test.each([
   expect(act(shop.fork(), `curl -s prometheus.monitoring:9090${request}`)).toMatch(expected)
 })
 
-test("a rewound and a restored cluster record the same samples as the original", () => {
+test("a rewound and a restored cluster record the same samples as the original @slow", () => {
   const { setup } = openCluster(shop.topology, { epochMicros, shards: 1 })
   const original = new World(setup)
   original.run(seconds(70))

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import { deployments, Lab, nginx } from "../../dev/testing/lab.ts"
@@ -79,7 +78,7 @@ const kubelet = [
   ["process/start", "kubelet"],
 ] as const
 
-describe("a node that returns after an outage", () => {
+describe("a node that returns after an outage @slow", () => {
   it.each([
     [
       "powered off within the grace period: its Pods stay Ready and restart",

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import type { ScenarioInput } from "../scenarios/inputs.ts"
@@ -24,7 +23,7 @@ const start: ScenarioInput = {
   },
 }
 
-test("commands, reads and probes on nodes give the same history in shards and when resumed from a checkpoint", () => {
+test("commands, reads and probes on nodes give the same history in shards and when resumed from a checkpoint @slow", () => {
   const [whole, sharded] = [1, 3].map((shards) => {
     const { setup, split } = openCluster(defaultTopology, { epochMicros, shards, strict: true })
     const world = new World(setup, split ? { split } : {})

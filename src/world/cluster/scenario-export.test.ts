@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { ScenarioRunView } from "../scenarios/view.ts"

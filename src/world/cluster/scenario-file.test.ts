@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { describe, expect, it, test } from "vitest"
 import { problemText, readScenarioFile, scenarioShape } from "./scenario-file.ts"
@@ -115,7 +114,7 @@ describe("a hostile file", () => {
     expect(({} as { polluted?: unknown }).polluted).toBeUndefined()
   })
 
-  it("never throws, however it is corrupted", async () => {
+  it("never throws, however it is corrupted @slow", async () => {
     await fc.assert(
       fc.property(
         fc.nat(good.length),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
@@ -55,7 +54,7 @@ class TopologyLab extends Lab {
 }
 
 describe("a machine that is added", () => {
-  it("boots, registers, and gets its DaemonSet Pod and its share of new Pods", () => {
+  it("boots, registers, and gets its DaemonSet Pod and its share of new Pods @slow", () => {
     const lab = new TopologyLab()
     lab.request("POST", "/apis/apps/v1/namespaces/default/daemonsets", daemonSet)
     lab.run(seconds(10))
@@ -89,7 +88,7 @@ describe("a machine that is added", () => {
   })
 })
 
-describe("a machine that is removed", () => {
+describe("a machine that is removed @slow", () => {
   it("leaves an Unknown Node on bare metal, and its Pods are replaced when their toleration expires", () => {
     const lab = new TopologyLab({ provider: "bare-metal" })
     lab.request("POST", deployments, nginx("nginx:1.27", 2))
@@ -130,7 +129,7 @@ describe("a machine that is removed", () => {
   })
 })
 
-it("a kubelet whose Node is deleted registers again only when it restarts", () => {
+it("a kubelet whose Node is deleted registers again only when it restarts @slow", () => {
   const lab = new TopologyLab()
   lab.line("kubectl delete node node-2")
   lab.run(minutes(5))

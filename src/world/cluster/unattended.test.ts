@@ -1,4 +1,3 @@
-// @slow
 // A timer that is set for a time in the past fires again at once, and simulated time all but stops.
 import { expect, test } from "vitest"
 import { minutes, plus, seconds } from "../../core/base/time.ts"
@@ -61,7 +60,7 @@ test.each([
   ["left alone", "true", 0],
   ["deleted but held by a finalizer", `kubectl delete ${kinds} -l held --wait=false`, objects.length],
   ["on a node that crashes", "ssh node-1 poweroff", 0],
-])("objects that are %s cost few events after their deadlines", (_, command, terminating) => {
+])("objects that are %s cost few events after their deadlines @slow", (_, command, terminating) => {
   const lab = new Lab(1, { nodes: 1 })
   lab.line(`kubectl create -f - <<'END'\n${manifests}\nEND\nsleep 15; ${command}`)
   lab.run(seconds(30))

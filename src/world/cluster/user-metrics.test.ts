@@ -1,8 +1,7 @@
-// @slow
 import { expect, test } from "vitest"
 import { act, monitoredShop, valuesOf } from "../../dev/testing/monitoring.ts"
 
-test("Prometheus sees a request as the users and the server do, and the users' first failures too", () => {
+test("Prometheus sees a request as the users and the server do, and the users' first failures too @slow", () => {
   const cluster = monitoredShop()
   const server = "--image=orrery.dev/server:2 --port=8080 --env=PATHS=/search --annotations=prometheus.io/scrape=true"
   act(cluster, `kubectl run back ${server} --expose; kubectl run front ${server} --env=CALLS=back:8080`, 10)

@@ -1,4 +1,3 @@
-// @slow
 import { join, resolve } from "node:path"
 import { expect, test } from "vitest"
 import { readFileSync } from "node:fs"
@@ -22,7 +21,7 @@ test.each([
   ["period", { period: 2 }, 0.35],
   ["shutdown", { sleep: 4 }, 0],
   ["release", { surge: 3, unavailable: 0, sleep: 3 }, 0],
-])("the figure %s shows what the essay says", (name, values, share) => {
+])("the figure %s shows what the essay says @slow", (name, values, share) => {
   const setup = setupOf(name)
   const run = runExperiment(setup)
   expect(failedIn(run)).toBeGreaterThan(5)
@@ -30,19 +29,22 @@ test.each([
 })
 
 // To update a file: orrery experiment preview NAME.yaml --out NAME.json
-test.each(["strategy", "readiness", "period", "shutdown", "release"])("the stored runs of %s are current", (name) => {
-  const { experiment, source } = setupOf(name)
-  const { settings } = experiment
-  const rerun = settings.length > 1 ? endValues(settings) : [initialValues(settings), ...curveValues(settings, {})]
-  const { runs, ...head } = previewOf(
-    source,
-    experiment,
-    rerun.map((values) => storedRun(source, values)),
-  )
-  const stored = readPreview(readFileSync(join(folder, `${name}.json`), "utf8"))
-  expect(stored).toEqual({ ...head, runs: expect.arrayContaining([...runs]) })
-  expect(stored?.runs).toHaveLength(gridSize(settings))
-})
+test.each(["strategy", "readiness", "period", "shutdown", "release"])(
+  "the stored runs of %s are current @slow",
+  (name) => {
+    const { experiment, source } = setupOf(name)
+    const { settings } = experiment
+    const rerun = settings.length > 1 ? endValues(settings) : [initialValues(settings), ...curveValues(settings, {})]
+    const { runs, ...head } = previewOf(
+      source,
+      experiment,
+      rerun.map((values) => storedRun(source, values)),
+    )
+    const stored = readPreview(readFileSync(join(folder, `${name}.json`), "utf8"))
+    expect(stored).toEqual({ ...head, runs: expect.arrayContaining([...runs]) })
+    expect(stored?.runs).toHaveLength(gridSize(settings))
+  },
+)
 
 test.each(["strategy", "readiness", "shutdown", "release"])("the figure %s passes the author's check @long", (name) => {
   expect(checkExperiment(sourceOf(name), { seeds: 3 })).toMatchObject({ errors: [], warnings: [] })

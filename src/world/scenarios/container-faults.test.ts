@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { faultLab, runScript } from "../../dev/testing/fault-lab.ts"

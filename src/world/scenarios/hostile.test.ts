@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { millis } from "../../core/base/time.ts"
 import { boot } from "../cluster/headless-cluster.ts"
@@ -9,7 +8,7 @@ const endless = "abcdefghij"
   .split("")
   .reduceRight((inner, name) => `nodes().all(${name}, ${inner})`, "elapsed >= duration('0s')")
 
-it("conditions that are too expensive have no value and do not block the cluster", () => {
+it("conditions that are too expensive have no value and do not block the cluster @slow", () => {
   const cluster = boot(defaultTopology)
   const goals = Array.from({ length: 50 }, (_, i) => ({
     name: `goal-${i}`,

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
@@ -112,11 +111,14 @@ describe("a bad release", () => {
     `CrashLoop, until: "deployment('web').containers[0].image != 'nginx:1.28'",`,
   )
 
-  test.each(Object.entries({ ofImage, until }))("%s is cured by a rollback, and not by a restart", (_, source) => {
-    const solved = play(source, rollback)
-    expect([solved.scenarioRun?.status, solved.warnings]).toEqual(["passed", []])
-    expect(play(source, rollback.replace("undo", "restart")).scenarioRun?.status).toBe("failed")
-  })
+  test.each(Object.entries({ ofImage, until }))(
+    "%s is cured by a rollback, and not by a restart @slow",
+    (_, source) => {
+      const solved = play(source, rollback)
+      expect([solved.scenarioRun?.status, solved.warnings]).toEqual(["passed", []])
+      expect(play(source, rollback.replace("undo", "restart")).scenarioRun?.status).toBe("failed")
+    },
+  )
 
   test("can be rolled back before its defect shows", () => {
     expect(play(ofImage, rollback.replace("70s", "6s")).scenarioRun?.status).toBe("passed")

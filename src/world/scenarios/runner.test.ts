@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../core/base/json.ts"
 import { BatchRunner } from "../cluster/batch-runner.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { defaultTopology } from "../cluster/topology.ts"
@@ -9,7 +8,7 @@ import { SwarmCluster } from "./swarm-cluster.ts"
 import { workloads } from "./workloads/index.ts"
 import { networkPolicies } from "./workloads/network-policies.ts"
 
-test("the checks report each kind that has not converged", () => {
+test("the checks report each kind that has not converged @slow", () => {
   const cluster = new SwarmCluster(defaultTopology)
   const random = new Random(1, "test")
   const probes = (): readonly boolean[] =>

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { defaultTopology } from "../cluster/topology.ts"
 import { faultKinds } from "../scenarios/faults/index.ts"
@@ -14,7 +13,7 @@ test("the seeds of the long run draw every registered fault that is not excluded
 })
 
 // The scenario runner silently ignores an invalid fault that is injected by hand.
-test.each(swarmedFaults)("%s is drawn with valid targets and settings", (kind) => {
+test.each(swarmedFaults)("%s is drawn with valid targets and settings @slow", (kind) => {
   for (const { topology } of [{ topology: defaultTopology }, ...configurations.slice(0, 8)]) {
     const timeline = registryFaultSteps(topology, [kind], ["web"]).flatMap((step, i) =>
       step.type === "scenario" && step.input.type === "play/fault"

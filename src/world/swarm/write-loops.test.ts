@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { defaultTopology } from "../cluster/topology.ts"
@@ -6,7 +5,7 @@ import { command, setupTime } from "./plan-step.ts"
 import { SwarmCluster } from "./swarm-cluster.ts"
 import { writeLoopProblems } from "./write-loops.ts"
 
-test("endless writes are reported, but not back-offs or Lease renewals", () => {
+test("endless writes are reported, but not back-offs or Lease renewals @slow", () => {
   const cluster = new SwarmCluster({ ...defaultTopology, nodes: 1 })
   cluster.runUntil(setupTime)
   const setup = `set -e

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { actorId, type Body, type Context, type HostId } from "../../core/sim/types.ts"
@@ -241,7 +240,7 @@ describe("inputs", () => {
 })
 
 describe("a flow's request statistics", () => {
-  it("get coarser with age and preserve their totals", () => {
+  it("get coarser with age and preserve their totals @slow", () => {
     const net = new Net()
     net.traffic(start({ rate: 20 }))
     net.run(1_200)

@@ -1,4 +1,3 @@
-// @slow
 import { get } from "node:http"
 import { afterAll, beforeAll, expect, it } from "vitest"
 import { WebSocket } from "ws"

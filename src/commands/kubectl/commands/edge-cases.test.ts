@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { Laptop } from "../../../dev/testing/laptop.ts"
 

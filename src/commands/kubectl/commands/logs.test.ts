@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import type { Outcome, Request } from "../../../machine/command-kit/effects.ts"
 import { runAgainst } from "../drive.ts"

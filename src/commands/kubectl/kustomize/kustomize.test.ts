@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { runCase } from "../../../dev/testing/case-runner.ts"
 import { sharedFolder } from "../../../dev/testing/tables.ts"

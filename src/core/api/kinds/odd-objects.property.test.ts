@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { test } from "vitest"
 import type { Json, JsonObject } from "../../base/json.ts"

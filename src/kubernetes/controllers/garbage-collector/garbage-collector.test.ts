@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { textAt } from "../../../core/base/json-path.ts"
 import { ControllerHarness } from "../../../dev/testing/controllers.ts"

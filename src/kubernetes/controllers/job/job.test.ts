@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Job } from "../../../core/api/kinds/batch/job-types.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { ClusterScript } from "../../../dev/testing/transcript.ts"
 

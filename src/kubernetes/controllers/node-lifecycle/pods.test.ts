@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { bodyOf, ControllerHarness } from "../../../dev/testing/controllers.ts"
 import { ClusterScript } from "../../../dev/testing/transcript.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { templateOf, Workloads } from "../../../dev/testing/workloads.ts"
 

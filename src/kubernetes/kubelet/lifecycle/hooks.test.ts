@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { comparable, readPodRecording, type PodUpdates } from "../../../dev/testing/pod-recording.ts"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"

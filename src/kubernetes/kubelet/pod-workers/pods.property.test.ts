@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, it } from "vitest"
 import { openCluster } from "../../../world/cluster/cluster.ts"
@@ -83,7 +82,7 @@ const faults = fc.array(
   { maxLength: 4 },
 )
 
-it("Pod history is the same when replayed or forked from any checkpoint, under random node and kubelet faults", async () => {
+it("Pod history is the same when replayed or forked from any checkpoint, under random node and kubelet faults @slow", async () => {
   await fc.assert(
     fc.property(
       fc.integer({ min: 1, max: 1_000_000 }),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Audit } from "../../apiserver/audit.ts"
 import type { PodStatus } from "../../../core/api/kinds/core/pod/types.ts"

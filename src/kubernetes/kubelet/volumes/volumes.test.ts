@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Pod, PodStatus } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Host } from "../../../core/sim/host.ts"

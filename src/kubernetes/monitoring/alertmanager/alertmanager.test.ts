@@ -1,4 +1,3 @@
-// @slow
 // Alertmanager runs in a Pod, and notifies a Node.js server that logs what it receives.
 import { beforeAll, expect, test } from "vitest"
 import { Laptop } from "../../../dev/testing/laptop.ts"

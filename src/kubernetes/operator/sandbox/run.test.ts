@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { runScript, type RunInput } from "./run.ts"
 

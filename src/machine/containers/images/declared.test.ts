@@ -1,4 +1,3 @@
-// @slow
 import { expect, it, test } from "vitest"
 import { defaultTopology, readTopology, type Topology } from "../../../world/cluster/topology.ts"
 import { runCase } from "../../../dev/testing/case-runner.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it, test } from "vitest"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"

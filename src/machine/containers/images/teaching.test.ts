@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import { Laptop } from "../../../dev/testing/laptop.ts"
 
@@ -40,7 +39,7 @@ function clusterWith(objects: readonly object[]): Laptop {
 const execInClient = (laptop: Laptop, script: string, within = 5): string =>
   laptop.exec(`kubectl exec asker -- sh -c '${script}'`, within)
 
-it("the demo server calls its upstreams by name, and fails with them unless it has a fallback", () => {
+it("the demo server calls its upstreams by name, and fails with them unless it has a fallback @slow", () => {
   const laptop = clusterWith([
     server("back", { TEXT: "goods" }),
     service("back"),
@@ -56,7 +55,7 @@ it("the demo server calls its upstreams by name, and fails with them unless it h
   )
 })
 
-it("the demo server applies its capacity, latency and failure rate", () => {
+it("the demo server applies its capacity, latency and failure rate @slow", () => {
   const laptop = clusterWith([
     server("small", { LATENCY_MS: "200", CAPACITY: "1", QUEUE: "1" }),
     service("small"),
@@ -74,7 +73,7 @@ it("the demo server applies its capacity, latency and failure rate", () => {
   expect(Number(failed)).toBeLessThan(30)
 })
 
-it("the demo server starts late, crashes or hangs as configured, and probes detect it", () => {
+it("the demo server starts late, crashes or hangs as configured, and probes detect it @slow", () => {
   const probe = { httpGet: { path: "/", port: 8080 }, periodSeconds: 1, failureThreshold: 2 }
   const laptop = clusterWith([
     server("late", { START_SECONDS: "5" }, { readinessProbe: probe }),
@@ -94,7 +93,7 @@ it("the demo server starts late, crashes or hangs as configured, and probes dete
   expect(laptop.exec("kubectl logs help")).toMatch(/^CALLS +upstream URLs to call/m)
 })
 
-it("the demo server finishes in-flight requests on SIGTERM, unless its shutdown is abrupt", () => {
+it("the demo server finishes in-flight requests on SIGTERM, unless its shutdown is abrupt @slow", () => {
   const laptop = clusterWith([
     server("kind", { LATENCY_MS: "2000" }),
     service("kind"),

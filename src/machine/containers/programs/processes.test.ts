@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { Laptop } from "../../../dev/testing/laptop.ts"
@@ -24,7 +23,7 @@ function clusterWith(pods: readonly object[], seconds = 25): Laptop {
 const logs = (laptop: Laptop, name: string): string => laptop.exec(`kubectl logs ${name}`).replace(/\[0\]$/, "")
 
 describe("processes in a container", () => {
-  it("run their SIGTERM trap, or are killed when the grace period ends", () => {
+  it("run their SIGTERM trap, or are killed when the grace period ends @slow", () => {
     const laptop = clusterWith([
       pod("waits", "trap 'echo bye; exit 0' TERM; echo up; sleep 9999 & wait"),
       pod("loops", "trap 'echo enough; exit 3' TERM; while true; do sleep 1; done"),

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"
 import { ClusterScript } from "../../../dev/testing/transcript.ts"

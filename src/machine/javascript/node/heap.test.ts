@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { emptyHeap, runTurn, type Heap } from "./heap.ts"
 
@@ -16,7 +15,7 @@ const start = (): Heap =>
   turn(emptyHeap, { type: "start", program: { text, name: "test" }, args: [], env: {}, directory: "/", seed: 1 }).heap
 const signal = (heap: Heap): ReturnType<typeof turn> => turn(heap, { type: "signal", signal: "HUP" })
 
-test("an earlier heap can be resumed, and shares most pages with later ones", () => {
+test("an earlier heap can be resumed, and shares most pages with later ones @slow", () => {
   const turns = [signal(start())]
   while (turns.length < 40) turns.push(signal(turns.at(-1)?.heap as Heap))
   for (const [index, { heap }] of turns.slice(0, -1).entries())

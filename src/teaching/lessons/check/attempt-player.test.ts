@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { readLesson } from "../read/lesson.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { readLesson } from "../read/lesson.ts"
@@ -26,7 +25,7 @@ spec:
 `,
 }
 
-test("a lesson goes on after a malformed step, but fails its check", () => {
+test("a lesson goes on after a malformed step, but fails its check @slow", () => {
   const lesson = readLesson(files)
   assert(!("problems" in lesson), JSON.stringify(lesson))
   const status = inStartingCluster(lesson, (cluster) => {

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../../core/base/assert.ts"
 import { inStartingCluster } from "../check/attempts.ts"

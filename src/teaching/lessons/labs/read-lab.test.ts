@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../../core/base/assert.ts"
 import type { JsonObject } from "../../../core/base/json.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { assert } from "../../../core/base/assert.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
@@ -23,7 +22,7 @@ function inLab(use: (sh: (line: string) => string) => void): void {
 const apply = (apiVersion: string, kind: string, name: string, spec: JsonObject, namespace = "default"): string =>
   `echo '${JSON.stringify({ apiVersion, kind, metadata: { name }, spec })}' | k apply -n ${namespace} -f -; sleep 30`
 
-test("MetalLB's stand-in gives out each address once, and reuses a free one", () => {
+test("MetalLB's stand-in gives out each address once, and reuses a free one @slow", () => {
   inLab((sh) => {
     const addresses = "k get svc -l app -o jsonpath='{range .items[*]}{.metadata.name}={.status..ip} {end}'"
     expect(sh("k apply -f https://github.com/metallb/metallb/v1/metallb-native.yaml")).toContain("no speaker")
@@ -36,7 +35,7 @@ test("MetalLB's stand-in gives out each address once, and reuses a free one", ()
   })
 })
 
-test("cert-manager's stand-in signs with a CA, replaces a lost Secret, renews, and refuses ACME", () => {
+test("cert-manager's stand-in signs with a CA, replaces a lost Secret, renews, and refuses ACME @slow", () => {
   inLab((sh) => {
     const create = (kind: string, name: string, spec: JsonObject): string =>
       sh(apply("cert-manager.io/v1", kind, name, spec))

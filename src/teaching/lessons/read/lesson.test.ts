@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import { expect, test } from "vitest"
 import { frontMatterShape as headShape } from "./front-matter.ts"
@@ -243,7 +242,7 @@ test("rejects HTML, javascript: links and external images", () => {
   `)
 })
 
-test("reads or rejects any input in bounded time, without prototype pollution", async () => {
+test("reads or rejects any input in bounded time, without prototype pollution @slow", async () => {
   const pieces = fc.constantFrom(
     ":::",
     "::",

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, test } from "vitest"
 import { expectDemoToShowAnswer, questions, questionsWithDemos } from "../../../dev/testing/questions.ts"
 import { Picker } from "../picker.ts"

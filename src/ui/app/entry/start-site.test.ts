@@ -1,4 +1,3 @@
-// @slow
 // Saving and opening as a whole: each test loads the page's modules afresh, with a fake browser, engine and clock.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest"
 import { micros } from "../../../core/base/time.ts"
@@ -100,7 +99,7 @@ describe("a save is requested", () => {
     [400, timeline("renamed", 0)],
     [400, timeline("main", 1)],
     [15_000, timeline("main", 0)],
-  ])("%d ms after %j, however time passes meanwhile", async (delay, change) => {
+  ])("%d ms after %j, however time passes meanwhile @slow", async (delay, change) => {
     const page = await loadPage()
     page.show(timeline("main", 0))
     await pass(400)
@@ -115,7 +114,7 @@ describe("a save is requested", () => {
     expect(page.sent("save")).toHaveLength(2)
   })
 
-  test("after an input or a new moment, and once more for all inputs during that save", async () => {
+  test("after an input or a new moment, and once more for all inputs during that save @slow", async () => {
     const page = await loadPage()
     for (const hint of [0, 1, 2]) page.sendToScenario({ type: "play/hint", hint })
     expect(page.sent("save")).toHaveLength(1)

@@ -1,4 +1,3 @@
-// @slow
 import { expect, it } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { faultFacts } from "../../../worker/views/fault-facts.ts"
@@ -51,7 +50,7 @@ it("gives students one file without comments and, in an exam, without the debrie
   expect(inspectDraft({ scenario: studentText, solution: "", manifests: {} }).problems).toEqual([])
 })
 
-it("checks a draft without its solution and with it, and names the step whose command fails", () => {
+it("checks a draft without its solution and with it, and names the step whose command fails @slow", () => {
   const broken = withGoal(withStep(start, { do: { run: "kubectl set image deploy/nginx nginx=nginx:1.26" } }), "image")
   const solution = `timeline:
 - {name: typo, at: 8s, do: {kubectl: rollout undo deploy/ngnix}}

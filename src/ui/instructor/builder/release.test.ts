@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, it } from "vitest"
 import { edited, specOf, start, withGoal } from "../../../../e2e/support/builder-drafts.ts"
 import { checkDraft } from "../../../worker/session/check-draft.ts"
@@ -9,7 +8,7 @@ const [release] = releasesOf(inventoryOf(Object.values(start.manifests)).workloa
 assert(release)
 const draft = withGoal(edited(start, releaseAddition(specOf(start), "5s", release)), "answers")
 
-it("ships a release that fails users until it is rolled back", () => {
+it("ships a release that fails users until it is rolled back @slow", () => {
   const solution = "timeline: [{name: fix, at: 70s, do: {kubectl: rollout undo deploy/nginx}}]"
   expect([...checkDraft({ ...edited(draft, [[["goals", 0, "within"], "90s"]]), solution }, 1)]).toMatchObject([
     { verdict: "failed" },

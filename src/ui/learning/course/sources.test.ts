@@ -1,4 +1,3 @@
-// @slow
 import { zipSync } from "fflate"
 import { expect, test, vi } from "vitest"
 import { downloadBeside } from "../../../worker/protocol/embed-files.ts"

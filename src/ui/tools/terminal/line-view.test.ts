@@ -1,4 +1,3 @@
-// @slow
 import * as fc from "fast-check"
 import headless from "@xterm/headless"
 import { expect, test } from "vitest"
@@ -56,7 +55,7 @@ test("redraws a line in place, in one row or several", async () => {
   expect(screen.text()).toBe("hello\nyou:~$ x\n|")
 })
 
-test("draws any edited line correctly, including wide characters, and erases it completely", async () => {
+test("draws any edited line correctly, including wide characters, and erases it completely @slow", async () => {
   const word = fc.array(fc.constantFrom("a", "bc", " ", "\n", "é", "漢", "👩‍👧", "🙂", "longer-word"), { maxLength: 30 })
   const edit = fc.record({ words: word, share: fc.double({ min: 0, max: 1, noNaN: true }) })
   await fc.assert(

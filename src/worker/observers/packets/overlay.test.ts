@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, it } from "vitest"
 import type { RequestPath } from "../../protocol/request-path.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
@@ -17,7 +16,7 @@ const pods = [
 const outline = ({ hops }: RequestPath): string => hops.map(({ kind, place }) => `${kind}@${place.host}`).join(" ")
 
 // The tests share one cluster, and each undoes its change.
-describe("a cluster with Flannel", () => {
+describe("a cluster with Flannel @slow", () => {
   let laptop: Laptop
   let capture: PacketCapture
   const kernel = (): Kernel => laptop.world.kernels[0] as Kernel

@@ -1,4 +1,3 @@
-// @slow
 import { describe, expect, it } from "vitest"
 import type { RequestPath } from "../../protocol/request-path.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"

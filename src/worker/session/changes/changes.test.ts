@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { micros, seconds } from "../../../core/base/time.ts"
 import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
@@ -22,7 +21,7 @@ async function ask<Type extends "changes/listed" | "changes/suspects" | "changes
 const between = (cluster: DrawnCluster, from: number, to: number) =>
   ask(cluster, { type: "changes/list", id: 1, from: micros(from), to: micros(to) }, "changes/listed")
 
-test("lists commits, objects and files with their differences, and nothing for an idle minute", async () => {
+test("lists commits, objects and files with their differences, and nothing for an idle minute @slow", async () => {
   const repository = { name: "site", clone: true, files: { "a.txt": "one\n" } }
   const cluster = await openCluster({ profile: 4, nodes: 1, repositories: [repository] })
   const { now: start } = await cluster.run("kubectl create deployment web --image=nginx:1.27")
@@ -71,7 +70,7 @@ test("lists commits, objects and files with their differences, and nothing for a
   expect(await linesOf(created, patched)).toEqual(["'*** (before)'", "'*** (after)'"])
 })
 
-test("starts before a crash of seven minutes ago, and gives each change its author", async () => {
+test("starts before a crash of seven minutes ago, and gives each change its author @slow", async () => {
   const cluster = await openCluster({ nodes: 2 }, { parts: [], hiddenNamespaces: [] })
   const { now: from } = await cluster.run(
     "kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80",
@@ -105,7 +104,7 @@ const incident: WrittenScript = {
   },
 }
 
-test("an incident shows only what was looked at until it ends, and then tells its story", async () => {
+test("an incident shows only what was looked at until it ends, and then tells its story @slow", async () => {
   const cluster = await openCluster({ nodes: 1 }, { parts: ["history"], hiddenNamespaces: ["kube-system"] })
   const { scenarioRun } = await cluster.after({ type: "play", input: { type: "play/start", script: incident } }, 40)
   const { startedAt = 0, openedAt = 0 } = scenarioRun ?? {}

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { application, web } from "../../../dev/testing/argocd.ts"
@@ -35,7 +34,7 @@ async function started(script: WrittenScript, exam: { readonly student?: string 
 
 const mistake = run("kubectl set image deployment/web nginx=nginx:127")
 
-test("gives only the symptom before an attempt, and the diagnosis once a wrong one has settled", async () => {
+test("gives only the symptom before an attempt, and the diagnosis once a wrong one has settled @slow", async () => {
   const page = await started(broken)
   expect(await reportAfter(page, run("kubectl describe pods"), until(90))).toMatchObject({
     stage: "unattempted",
@@ -48,14 +47,14 @@ test("gives only the symptom before an attempt, and the diagnosis once a wrong o
   expect(report.text).toContain("`image` is `nginx:127`, but should be `nginx:1.27`")
 })
 
-test("says nothing while a right answer takes minutes to work", async () => {
+test("says nothing while a right answer takes minutes to work @slow", async () => {
   const page = await started({ goals: [{ name: "goal", expect: "hasCondition(get('Job', 'slow'), 'Complete')" }] })
   const answer = run("kubectl create job slow --image=busybox:1.37 -- sleep 200")
   expect(await reportAfter(page, answer, until(85))).toMatchObject({ stage: "settling", text: "" })
   expect(await reportAfter(page, until(250))).toMatchObject({ stage: "settling", text: "" })
 })
 
-test("reports a first test as soon as it has failed", async () => {
+test("reports a first test as soon as it has failed @slow", async () => {
   const steps = [{ run: "false", say: "No." }]
   const page = await started({ goals: [{ name: "goal", expect: "pod('a').ready", stable: "0s", test: steps }] })
   const attempt = run("kubectl run a --image=nginx:1.27")
@@ -63,7 +62,7 @@ test("reports a first test as soon as it has failed", async () => {
   expect(await reportAfter(page, until(85))).toMatchObject({ stage: "settled" })
 })
 
-test("does not wait for a symptom that changes only much later", async () => {
+test("does not wait for a symptom that changes only much later @slow", async () => {
   const page = await started({
     timeline: [{ name: "remove", at: "150s", do: { kubectl: "delete deployment web" } }],
     goals: [{ name: "goal", expect: "deployment('web').replicas == 2" }],
@@ -72,7 +71,7 @@ test("does not wait for a symptom that changes only much later", async () => {
   expect(await reportAfter(page, attempt, until(85))).toMatchObject({ stage: "settled" })
 })
 
-test("says why a pushed fix has to wait while Argo CD retries a rejected commit", async () => {
+test("says why a pushed fix has to wait while Argo CD retries a rejected commit @slow", async () => {
   const repositories = [{ name: "site", clone: true, files: { "web.json": JSON.stringify(web("nginx:1.27", -1)) } }]
   const page = await new FakePage(1).boot(1, { profile: 4, nodes: 1, addons: ["argocd"], repositories })
   const script = {
@@ -88,7 +87,7 @@ test("says why a pushed fix has to wait while Argo CD retries a rejected commit"
   })
 })
 
-test("reports on a changed file without waiting for the runner's next test", async () => {
+test("reports on a changed file without waiting for the runner's next test @slow", async () => {
   const steps = [
     { run: "cat answer", say: "No answer." },
     { expect: "output.trim() == '42'", within: "0s", say: "Wrong answer." },
@@ -101,7 +100,7 @@ test("reports on a changed file without waiting for the runner's next test", asy
   })
 })
 
-test("asks to apply a changed manifest, unless it is in a Git repository", async () => {
+test("asks to apply a changed manifest, unless it is in a Git repository @slow", async () => {
   const page = await started({ goals: [{ name: "goal", expect: "exists('ConfigMap', 'a')" }] })
   await reportAfter(page, run("kubectl create configmap b"), until(85))
   const write = run("mkdir site; echo metadata: > site/a.yaml")
@@ -110,7 +109,7 @@ test("asks to apply a changed manifest, unless it is in a Git repository", async
   expect(await reportAfter(page, commit, until(140))).toMatchObject({ stage: "settled", causes: [] })
 })
 
-test("does not ask to apply a manifest that was saved after it was applied", async () => {
+test("does not ask to apply a manifest that was saved after it was applied @slow", async () => {
   const page = await started({ goals: [{ name: "goal", expect: "exists('ConfigMap', 'b')" }] })
   const manifest = "printf 'apiVersion: v1\\nkind: ConfigMap\\nmetadata:\\n  name: a\\n'"
   const apply = run(`${manifest} | kubectl apply -f -`)
@@ -121,19 +120,19 @@ test("does not ask to apply a manifest that was saved after it was applied", asy
   expect(await reportAfter(page, change, until(140))).toMatchObject({ causes: [{ say: "review/not-applied" }] })
 })
 
-test('leaves "Why?" out where the learner sees only what commands print', async () => {
+test('leaves "Why?" out where the learner sees only what commands print @slow', async () => {
   const page = await started({ ...broken, knowledge: "Commands" })
   expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "settled", causes: [] })
 })
 
-test("says nothing in a running exam", async () => {
+test("says nothing in a running exam @slow", async () => {
   const page = await started({ ...broken, exam: { allow: ["why", "rewind"] } }, { student: "Ada" })
   expect(await reportAfter(page, mistake, until(110))).toMatchObject({ stage: "unattempted", text: "", causes: [] })
   expect(page.last("frame")?.now).toBe(seconds(110))
 })
 
 test.each(["Everything", "API"] as const)(
-  "shows a failed test's history only if nothing is hidden: %s",
+  "shows a failed test's history only if nothing is hidden: %s @slow",
   async (knowledge) => {
     const steps = [{ run: "kubectl delete pod web" }, { expect: "exists('Pod', 'web')", within: "2s" }]
     const page = await started({ knowledge, goals: [{ name: "goal", expect: "exists('Pod', 'web')", test: steps }] })
@@ -143,7 +142,7 @@ test.each(["Everything", "API"] as const)(
   },
 )
 
-test("a failed test's history hides causes as the scenario says, unless a lesson says otherwise", async () => {
+test("a failed test's history hides causes as the scenario says, unless a lesson says otherwise @slow", async () => {
   const steps = [
     { run: "kubectl set image pod/web web=nginx:typo" },
     { expect: "!exists('Pod', 'web')", within: "20s" },
@@ -159,7 +158,7 @@ test("a failed test's history hides causes as the scenario says, unless a lesson
   }
 })
 
-test("a trial comes with that of the previous attempt, but not with a repetition of itself", async () => {
+test("a trial comes with that of the previous attempt, but not with a repetition of itself @slow", async () => {
   const steps = [
     { run: "kubectl delete pod web", wait: "5s" },
     { expect: "exists('Pod', 'spare')", within: "2s" },
@@ -197,14 +196,14 @@ const freezing = (reveal: "Always" | "Never"): WrittenScript => ({
   goals: [{ name: "goal", since: "freeze", within: "70s", expect: "deployment('web').ready == 1" }],
 })
 
-test("a lesson's task shows no failure before the first attempt", async () => {
+test("a lesson's task shows no failure before the first attempt @slow", async () => {
   const page = await started(freezing("Always"))
   await reportAfter(page, mark, until(165))
   expect(await ask(page, { given: [] })).toMatchObject({ stage: "unattempted", text: "" })
 })
 
 test.each(["Always", "Never"] as const)(
-  "a lesson's fault is blamed only if it is hidden: reveal %s",
+  "a lesson's fault is blamed only if it is hidden: reveal %s @slow",
   async (reveal) => {
     const page = await started(freezing(reveal))
     await reportAfter(page, mark, until(82))
@@ -215,14 +214,14 @@ test.each(["Always", "Never"] as const)(
   },
 )
 
-test("a lesson's test that has passed can be watched later", async () => {
+test("a lesson's test that has passed can be watched later @slow", async () => {
   const steps = [{ run: "kubectl delete pod web", wait: "5s" }]
   const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "pod('web').ready", test: steps }] })
   expect((await reportAfter(page, run("kubectl run web --image=nginx:1.27"), until(130))).trial).toBeUndefined()
   expect((await ask(page, { wantsTrial: true }))?.trial?.lanes.map(({ name }) => name)).toEqual(["web"])
 })
 
-test("a lesson names the argument that its goal depends on, and not a valid choice", async () => {
+test("a lesson names the argument that its goal depends on, and not a valid choice @slow", async () => {
   const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "deployment('web').ready == 2" }] })
   const text = ["kubectl create deployment web --image=nginx:1.27 --replicas=2"]
   const step = {
@@ -247,7 +246,7 @@ const taskWith = (solution: string) => {
   }
 }
 
-test("a mistake with any program is named, and a refused one is quoted on request", async () => {
+test("a mistake with any program is named, and a refused one is quoted on request @slow", async () => {
   const page = await started({ lesson: "demo", goals: [{ name: "goal", test: [{ run: "ls reports" }] }] })
   const question = { ...taskWith("git init reports"), wantsComparison: true } as const
   await reportAfter(page, run("git init --reports"), until(85))
@@ -271,11 +270,11 @@ test.each([
   ["unattempted", "kubectl create configmap b --dry-run=server -o yaml > b.yaml"],
   ["unattempted", "kubectl config set-context --current --namespace=default"],
   ["unattempted", "kubectl run try --rm -i --restart=Never --image=busybox:1.37 -- true"],
-])("a task is %s after `%s`", async (stage, line) => {
+])("a task is %s after `%s` @slow", async (stage, line) => {
   expect(await reportAfter(await started(missing), run(line), until(110))).toMatchObject({ stage })
 })
 
-test("leaving a Pod that was started to look around in is no attempt", async () => {
+test("leaving a Pod that was started to look around in is no attempt @slow", async () => {
   const page = await started(missing)
   const line = "kubectl run try --rm -it --image=busybox:1.37 -- sh"
   await reportAfter(page, run(line), until(95))
@@ -283,7 +282,7 @@ test("leaving a Pod that was started to look around in is no attempt", async () 
   expect(await reportAfter(page, exit, until(140))).toMatchObject({ stage: "unattempted" })
 })
 
-test("an error that a script has gone past is blamed only if it matters", async () => {
+test("an error that a script has gone past is blamed only if it matters @slow", async () => {
   const page = await started(missing)
   const again = run("kubectl delete configmap b; kubectl create configmap b")
   expect((await reportAfter(page, again, until(90))).causes).not.toMatchObject([{ say: "review/failed" }])
@@ -291,7 +290,7 @@ test("an error that a script has gone past is blamed only if it matters", async 
   expect((await reportAfter(page, broken, until(100))).causes[0]).toMatchObject({ say: "review/failed" })
 })
 
-test("the message about one attempt is withdrawn before the next is judged", async () => {
+test("the message about one attempt is withdrawn before the next is judged @slow", async () => {
   const page = await started(missing)
   const { attempt } = await reportAfter(page, run("kubectl create configmap b"), until(90))
   expect(await ask(page, { shownAttempt: attempt })).toMatchObject({ stage: "settled" })
@@ -299,7 +298,7 @@ test("the message about one attempt is withdrawn before the next is judged", asy
   expect(await ask(page, { shownAttempt: attempt })).toMatchObject({ stage: "checking" })
 })
 
-test("a command whose work has been deleted is not blamed", async () => {
+test("a command whose work has been deleted is not blamed @slow", async () => {
   const expectation = "can('ada', 'patch', 'pods', 'default') && !can('ada', 'patch', 'pods', 'kube-system')"
   const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: expectation }] })
   const grant = (kind: string, verb: string) =>
@@ -317,7 +316,7 @@ test("a command whose work has been deleted is not blamed", async () => {
 test.each<[string, NonNullable<WrittenScript["goals"]>[number]]>([
   ["condition", { name: "goal", expect: "reaches('web', 'http://site')" }],
   ["test", { name: "goal", expect: "pod('web').ready", test: [{ pod: {}, expect: "reaches('new', 'http://site')" }] }],
-])("the request of a failed %s is shown as a path", async (_, goal) => {
+])("the request of a failed %s is shown as a path @slow", async (_, goal) => {
   const decoy = { name: "decoy", expect: "!reaches('web', 'http://decoy') && exists('ConfigMap', 'a')" }
   const page = await started({ lesson: "demo", goals: [goal, decoy] })
   const expose = run(
@@ -328,7 +327,7 @@ test.each<[string, NonNullable<WrittenScript["goals"]>[number]]>([
   expect(track?.gates.find(({ state }) => state === "stopped")?.name).toBe("port")
 })
 
-test("a lesson with a hidden step still reviews what the learner did after it", async () => {
+test("a lesson with a hidden step still reviews what the learner did after it @slow", async () => {
   const timeline = [{ name: "setup", at: "0s", reveal: "Never", do: { kubectl: "create namespace a" } }] as const
   const page = await started({
     lesson: "demo",
@@ -339,7 +338,7 @@ test("a lesson with a hidden step still reviews what the learner did after it", 
   expect(report.causes).toMatchObject([{ say: "review/failed" }])
 })
 
-test("a reference to another key names both keys, and does not blame the Secret's command", async () => {
+test("a reference to another key names both keys, and does not blame the Secret's command @slow", async () => {
   const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "pod('web').ready" }] })
   const env = [{ name: "A", valueFrom: { secretKeyRef: { name: "db", key: "DB_PASSWORD" } } }]
   const spec = { containers: [{ name: "web", image: "nginx:1.27", env }] }
@@ -357,7 +356,7 @@ test("a reference to another key names both keys, and does not blame the Secret'
   expect(report?.comparison).toBeUndefined()
 })
 
-test("a typo in a Secret's value is not blamed on the key that the learner chose for it", async () => {
+test("a typo in a Secret's value is not blamed on the key that the learner chose for it @slow", async () => {
   const page = await started({ lesson: "demo", goals: [{ name: "goal", expect: "env('web').A == 'comet-42'" }] })
   const commands = (key: string, value: string) => {
     const env = [{ name: "A", valueFrom: { secretKeyRef: { name: "db", key } } }]

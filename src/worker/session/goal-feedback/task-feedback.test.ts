@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
@@ -45,7 +44,7 @@ async function submitted(rules: JsonObject, line: string): Promise<(question: Go
   }
 }
 
-test("each check gets the diagnosis of its own field, with the expected value kept apart", async () => {
+test("each check gets the diagnosis of its own field, with the expected value kept apart @slow", async () => {
   const ask = await submitted({ practice: true }, mistakes)
   expect(await ask({ goal: "job-1" })).toMatchObject({ canCompare: true })
   const { answer, comparison, ...shown } = await ask({ goal: "job-1", wantsComparison: true })
@@ -60,7 +59,7 @@ test("each check gets the diagnosis of its own field, with the expected value ke
 test.each([
   ["before an attempt", { practice: true }, "kubectl get cronjobs"],
   ["in an exam that allows no solutions", { exam: { allow: ["why"] } }, mistakes],
-])("there is no comparison %s", async (_, rules, line) => {
+])("there is no comparison %s @slow", async (_, rules, line) => {
   const report = await (await submitted(rules, line))({ goal: "job-2", wantsComparison: true })
   for (const field of ["canCompare", "comparison"]) expect(report).not.toHaveProperty(field)
 })

@@ -1,4 +1,3 @@
-// @slow
 import { beforeEach, expect, test } from "vitest"
 import { LaptopScript } from "../../../dev/testing/laptop-script.ts"
 import type { ObjectEditAnswer, ObjectEditQuery } from "../../protocol/object-edit.ts"

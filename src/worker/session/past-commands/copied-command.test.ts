@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, test } from "vitest"
 import { plus, seconds } from "../../../core/base/time.ts"
 import type { ActorId } from "../../../core/sim/types.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { beforeEach, describe, expect, test } from "vitest"
 import { micros, seconds } from "../../../core/base/time.ts"
 import { stagedIncident } from "../../../dev/testing/scenario-fixtures.ts"
@@ -48,7 +47,7 @@ describe("in the sandbox", () => {
     await goTo(75)
   })
 
-  test("commands that read show that moment, and record nothing", async () => {
+  test("commands that read show that moment, and record nothing @slow", async () => {
     const before = await page.record()
     for (const [line, printed] of [
       ["kubectl get deployment web", "1/1"],
@@ -75,7 +74,7 @@ describe("in the sandbox", () => {
     expect(await page.record()).toEqual(before)
   })
 
-  test("a watch follows the clock, and shows what happened next", async () => {
+  test("a watch follows the clock, and shows what happened next @slow", async () => {
     const { run, text } = await type("kubectl get deployment web -w")
     expect(text).not.toContain("2/2")
     await play(10)
@@ -83,7 +82,7 @@ describe("in the sandbox", () => {
     expect(resultOf(run)).toMatchObject({ text: expect.stringContaining("2/2"), copiedAt: seconds(75) })
   })
 
-  test("a watch goes on in the cluster itself once another command has started a branch", async () => {
+  test("a watch goes on in the cluster itself once another command has started a branch @slow", async () => {
     const { run } = await type("kubectl get deployment web -w")
     await play(2)
     await send({ type: "run", run: "other", line: "kubectl scale deploy web --replicas=5", shell: "b", follow: false })
@@ -92,7 +91,7 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text.match(/NAME/g)).toHaveLength(1)
   })
 
-  test("a write after a long wait does not move the clock by that wait", async () => {
+  test("a write after a long wait does not move the clock by that wait @slow", async () => {
     const { run } = await type("ssh node-1")
     const before = await play(15)
     const after = await send({ type: "type", run, text: "touch /etc/x; echo done\n" })
@@ -179,7 +178,7 @@ async function start(script: WrittenScript, student?: string) {
   return { begunAt: scenarioRun?.begunAt ?? 0, openedAt: scenarioRun?.openedAt ?? 0 }
 }
 
-test("before an incident's opening, a command may read but not write", async () => {
+test("before an incident's opening, a command may read but not write @slow", async () => {
   const { begunAt, openedAt } = await start({ ...stagedIncident, knowledge: "Commands" })
   const typeAt = async (at: number, line: string) => {
     await send({ type: "seek", at: micros(at) })
@@ -195,7 +194,7 @@ test("before an incident's opening, a command may read but not write", async () 
   expect((await typeAt(openedAt, "kubectl delete deployment web")).branch).toBe(2)
 })
 
-test("an exam runs no command in its past", async () => {
+test("an exam runs no command in its past @slow", async () => {
   const { openedAt } = await start({ ...stagedIncident, exam: { allow: ["rewind"] } }, "Ada")
   await send({ type: "seek", at: micros(openedAt - seconds(15)) })
   expect(await type("kubectl get pods")).toMatchObject({ text: "", exit: 1 })

@@ -1,4 +1,3 @@
-// @slow
 import { assert, expect, onTestFinished, test, vi } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { branchesMax } from "../../../world/cluster/recording/limits.ts"
@@ -89,7 +88,7 @@ async function pairOf(page: FakePage): Promise<readonly [BranchHistory, BranchHi
 
 const failedIn = ({ history }: BranchHistory): number => history.traffic[0]?.failed ?? 0
 
-test("repeats an outage on the corresponding replica, as a branch that survives a reload", async () => {
+test("repeats an outage on the corresponding replica, as a branch that survives a reload @slow", async () => {
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(85), traffic, until(95))
   const [, pod] = await podsOf(page)
   await send(page, run(`kubectl exec ${pod} -- ${breakNginx}`), until(135))
@@ -114,7 +113,7 @@ test("repeats an outage on the corresponding replica, as a branch that survives 
   expect((await page.record()).hash).toBe(hash)
 })
 
-test("changes a command, and says which actions cannot be repeated", async () => {
+test("changes a command, and says which actions cannot be repeated @slow", async () => {
   const page = await clusterAfter(run("kubectl create deployment web --image=nginx:1.27 --replicas=2"), until(75))
   await send(page, run(`kubectl delete pod ${(await podsOf(page)).join(" ")}`), until(85))
   expect(await whatIf(page, "kubectl create deployment web --imag=nginx")).toMatchObject({
@@ -126,7 +125,7 @@ test("changes a command, and says which actions cannot be repeated", async () =>
   expect((await pairOf(page))[1].failedCommands).toMatchObject([{ text: expect.stringContaining("delete pod") }])
 })
 
-test("changes a saved file and its later versions", async () => {
+test("changes a saved file and its later versions @slow", async () => {
   const apply = run("kubectl apply -f web.yaml")
   const next = manifest.replace("replicas: 3", "replicas: 4")
   const page = await clusterAfter(
@@ -142,7 +141,7 @@ test("changes a saved file and its later versions", async () => {
   expect(page.last("peeked")?.text.trim()).toMatch(/^web-\w+ +4 .*$/)
 })
 
-test("lines up the runs of an experiment whose setup now takes longer", async () => {
+test("lines up the runs of an experiment whose setup now takes longer @slow", async () => {
   const script = {
     experiment: { duration: "20s" },
     manifests: [{ name: "web.yaml", text: manifest }],
@@ -181,7 +180,7 @@ test("refuses an invalid text or one branch too many, and changes nothing", asyn
   expect(await page.record()).toEqual(before)
 })
 
-test("is refused in a graded scenario, even after a rewind to before its start", async () => {
+test("is refused in a graded scenario, even after a rewind to before its start @slow", async () => {
   const graded = start({ goals: [{ name: "goal", expect: "false" }] })
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(62), graded, until(61))
   expect(await whatIf(page, quicker)).toBeUndefined()
@@ -189,7 +188,7 @@ test("is refused in a graded scenario, even after a rewind to before its start",
   expect((await page.frame()).policy?.can.tryWhatIf).toBe(false)
 })
 
-test("leaves the same manifest in another namespace alone", async () => {
+test("leaves the same manifest in another namespace alone @slow", async () => {
   const inProd = run("kubectl create ns prod; kubectl apply -n prod -f -", manifest)
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(62), inProd, until(65))
   expect(await whatIf(page, quicker)).toMatchObject({ warnings: [] })
@@ -197,7 +196,7 @@ test("leaves the same manifest in another namespace alone", async () => {
   expect(page.last("peeked")?.text).toContain("periodSeconds: 10")
 })
 
-test("can be cancelled while it prepares, and finds all named Pods in one copy", async () => {
+test("can be cancelled while it prepares, and finds all named Pods in one copy @slow", async () => {
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(70))
   for (const [i, pod] of (await podsOf(page)).entries())
     await send(page, run(`kubectl delete pod ${pod}`), until(75 + 5 * i))

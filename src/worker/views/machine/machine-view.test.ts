@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { boot } from "../../../world/cluster/headless-cluster.ts"
@@ -36,7 +35,7 @@ const writePolicy = (rules: string) =>
 const addFlags = `yq -i '.spec.containers[0].command += ["--audit-policy-file=${policy}", "--audit-log-path=/etc/audit/log"] | .spec.volumes += [{"name": "audit", "hostPath": {"path": "/etc/audit"} }]' ${manifest}`
 const addMount = `yq -i '.spec.containers[0].volumeMounts += [{"name": "audit", "mountPath": "/etc/audit"}]' ${manifest}`
 
-test("an API server fails for a volume without a mount, and then shows which rule each request meets", () => {
+test("an API server fails for a volume without a mount, and then shows which rule each request meets @slow", () => {
   const { on, look, partsOf } = open()
   const server = `control-plane/kube-apiserver ${policy} /etc/audit/log`
   on(

@@ -1,4 +1,3 @@
-// @slow
 import { assert, beforeAll, expect, test } from "vitest"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { openCluster, type DrawnCluster } from "../../fixtures/diagram.ts"
@@ -32,7 +31,7 @@ beforeAll(async () => {
   await cluster.run("kubectl set image deployment/shop-web web=orrery.dev/shop/web:2.1", 180)
 })
 
-test("the view opens on the failing workload, whose errors begin after its release", async () => {
+test("the view opens on the failing workload, whose errors begin after its release @slow", async () => {
   const { shown, axis } = await show("workloads")
   expect(shown?.id).toBe("default/shop-web")
   expect(latest(shown?.graphs.rate)).toBeCloseTo(2, 0)
@@ -43,14 +42,14 @@ test("the view opens on the failing workload, whose errors begin after its relea
   expect(Math.abs((axis.releases[0]?.at ?? 0) - releasedAt)).toBeLessThan(seconds(1))
 })
 
-test("a workload does not get the Pods of another whose name starts with its own", async () => {
+test("a workload does not get the Pods of another whose name starts with its own @slow", async () => {
   const { shown } = await show("workloads", { workload: "default/shop" })
   expect(shown?.graphs.memory.series).toHaveLength(1)
   expect(shown?.graphs.rate.series).toEqual([])
   expect(shown?.graphs.errors.series).toEqual([])
 })
 
-test("a firing alert is announced, and leads to its workload", async () => {
+test("a firing alert is announced, and leads to its workload @slow", async () => {
   const { rules } = await show("alerts")
   expect(cluster.diagram.firingAlerts).toEqual(["HighErrorRate"])
   expect(rules[0]?.alerts).toMatchObject([
@@ -58,7 +57,7 @@ test("a firing alert is announced, and leads to its workload", async () => {
   ])
 })
 
-test("an alert's graph shows the compared value and the threshold", async () => {
+test("an alert's graph shows the compared value and the threshold @slow", async () => {
   const { overview } = await show("workloads", { workload: "alert:HighErrorRate" })
   const series = overview?.graphs[0]?.graph.series ?? []
   expect(series.at(-1)).toMatchObject({ name: "threshold", isLimit: true })
@@ -68,7 +67,7 @@ test("an alert's graph shows the compared value and the threshold", async () => 
   ])
 })
 
-test("split by Pod, only the new Pods have errors", async () => {
+test("split by Pod, only the new Pods have errors @slow", async () => {
   const { shown } = await show("workloads", { workload: "default/shop-web", byPod: true })
   expect(shown?.graphs.errors.series.map(({ values }) => values.some(Boolean))).toEqual([
     false,
@@ -80,7 +79,7 @@ test("split by Pod, only the new Pods have errors", async () => {
   ])
 })
 
-test("a ready Pod that fails its requests says so on its card", async () => {
+test("a ready Pod that fails its requests says so on its card @slow", async () => {
   await cluster.look({ parts: ["graph"] })
   const pods = cluster.diagram.graph?.objects.filter(({ key }) => key.startsWith("pods/default/shop-")) ?? []
   expect(pods.filter(({ problem }) => problem).map(({ look, problem }) => [look, problem])).toEqual(
@@ -89,7 +88,7 @@ test("a ready Pod that fails its requests says so on its card", async () => {
   expect(pods.length).toBeGreaterThan(3)
 })
 
-test("a query lists its current series before those that have ended", async () => {
+test("a query lists its current series before those that have ended @slow", async () => {
   const { rows, commonLabels, graph } = await show("query", {
     query: 'sum by (namespace, pod) (up{pod=~"shop-web.*"})',
   })
@@ -98,14 +97,14 @@ test("a query lists its current series before those that have ended", async () =
   expect(graph?.series.map(({ name }) => name)).toEqual(rows.map(({ name }) => name))
 })
 
-test("a query that cannot be drawn shows its samples or its error", async () => {
+test("a query that cannot be drawn shows its samples or its error @slow", async () => {
   expect(await show("query", { query: "rate(up)" })).toMatchObject({ error: expect.stringContaining("range vector") })
   const { graph, rows } = await show("query", { query: "up[1m]" })
   expect(graph).toBeUndefined()
   expect(rows[0]?.value).toMatch(/^1 @\d+/)
 })
 
-test("after a rewind the graphs stay whole, and the alerts are those of the past", async () => {
+test("after a rewind the graphs stay whole, and the alerts are those of the past @slow", async () => {
   const before = await show("workloads")
   cluster.page.send({ type: "seek", at: releasedAt })
   await cluster.page.advance()
@@ -119,7 +118,7 @@ test("after a rewind the graphs stay whole, and the alerts are those of the past
   expect((await show("workloads")).axis.releases).toEqual([])
 })
 
-test("a rejected PrometheusRule is listed with its error", async () => {
+test("a rejected PrometheusRule is listed with its error @slow", async () => {
   const spec = { groups: [{ name: "shop", rules: [{ alert: "Down", expr: "rate(up)" }] }] }
   const rule = { apiVersion: "monitoring.coreos.com/v1", kind: "PrometheusRule", metadata: { name: "shop" }, spec }
   await cluster.run("kubectl apply -f -", 2, JSON.stringify(rule))

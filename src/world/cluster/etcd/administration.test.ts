@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { runCase } from "../../../dev/testing/case-runner.ts"
 import { defaultTopology } from "../topology.ts"
@@ -7,7 +6,7 @@ const credentials =
   "p=/etc/kubernetes/pki/etcd; export ETCDCTL_CACERT=$p/ca.crt ETCDCTL_CERT=$p/server.crt ETCDCTL_KEY=$p/server.key"
 const external = { ...defaultTopology, nodes: 1, etcdTopology: "external", etcd: 3 } as const
 
-test("an external member that lost its data must be removed and added again", () => {
+test("an external member that lost its data must be removed and added again @slow", () => {
   const session = `
 etcd-1$ systemctl stop etcd; rm -r /var/lib/etcd; systemctl start etcd; sleep 2; journalctl -u etcd -n 1
 expect has already been bootstrapped
@@ -25,7 +24,7 @@ expect created`
   expect(runCase(session, external)).toEqual([])
 })
 
-test("three members are restored from one snapshot", () => {
+test("three members are restored from one snapshot @slow", () => {
   const peers = [1, 2, 3].map((n) => `etcd-${n}=https://10.0.0.${19 + n}:2380`)
   const restore = (peer: string): string =>
     `${peer.split("=")[0]}$ systemctl stop etcd; rm -r /var/lib/etcd; etcdutl snapshot restore s.db --data-dir /var/lib/etcd --name ${peer.replace("=", " --initial-advertise-peer-urls ")} --initial-cluster ${peers.join()} --bump-revision 1000000000 --mark-compacted`

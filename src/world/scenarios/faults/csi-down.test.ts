@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { minutes, seconds } from "../../../core/base/time.ts"
 import { boot } from "../../cluster/headless-cluster.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"

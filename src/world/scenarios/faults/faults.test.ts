@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { shop } from "../../../dev/testing/scenario-fixtures.ts"
@@ -110,7 +109,7 @@ const cases: readonly FaultCase[] = [
   },
 ]
 
-test.each(cases)("$kind shows its symptom and recovers", ({ kind, fault = {}, meanwhile, during, after }) => {
+test.each(cases)("$kind shows its symptom and recovers @slow", ({ kind, fault = {}, meanwhile, during, after }) => {
   const script = {
     manifests: [{ name: "shop.yaml", text: shop }],
     traffic: [{ name: "users", to: "svc/web", rps: 10 }],

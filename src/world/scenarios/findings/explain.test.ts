@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, expect, test } from "vitest"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../../core/base/time.ts"
 import { act } from "../../../dev/testing/monitoring.ts"
@@ -38,7 +37,7 @@ test("a fix also passes a mitigation whose deadline is over", () => {
   expect(cluster.scenarioRun?.timeToMitigate).toBeGreaterThan(seconds(61))
 })
 
-test("turning the site off for two minutes after a mitigation costs 3 of 4 points", () => {
+test("turning the site off for two minutes after a mitigation costs 3 of 4 points @slow", () => {
   const cluster = opened.fork()
   act(cluster, scale(1), 25)
   act(cluster, scale(0), 120)

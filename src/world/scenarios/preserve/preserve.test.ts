@@ -1,4 +1,3 @@
-// @slow
 import { beforeAll, describe, expect, test } from "vitest"
 import { digestOf } from "../../../core/api/images/reference.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
@@ -228,7 +227,7 @@ test.each([
     "ServiceAccount/ci grant:get:secrets:default",
     "kubectl create role ci --verb=get --resource=secrets && kubectl create rolebinding ci --role=ci --user=system:serviceaccount:default:ci",
   ],
-])("refuses %s until it is allowed", (entries, command) => {
+])("refuses %s until it is allowed @slow", (entries, command) => {
   expect(goalAfter(command)).toMatchObject({ state: "open", evidence: `preserve: ${entries}` })
   expect(goalAfter(command, { allow: entries.split(", ") })?.state).toBe("passed")
 })

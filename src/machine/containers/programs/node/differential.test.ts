@@ -1,4 +1,3 @@
-// @slow
 // Runs the programs of differential.txt in a Pod and under the Node.js that runs this test.
 import { spawnSync } from "node:child_process"
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { seconds } from "../../../../core/base/time.ts"
 import { openCluster } from "../../../../world/cluster/cluster.ts"
@@ -39,7 +38,7 @@ function throughSnapshot(checkpoint: WorldCheckpoint): WorldCheckpoint {
   return readSnapshot(step.value, snapshotFormat) as WorldCheckpoint
 }
 
-test("a program goes on in the same way from a checkpoint, from a snapshot and without either", () => {
+test("a program goes on in the same way from a checkpoint, from a snapshot and without either @slow", () => {
   const world = new World(setup)
   for (const [index, line] of lines.entries())
     world.input(

@@ -1,4 +1,3 @@
-// @slow
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import type { JsonObject } from "../../../../core/base/json.ts"
@@ -74,7 +73,7 @@ spec: {minAvailable: 2, selector: {matchLabels: {app: web}}}
 const running = (run: string): JsonObject => ({ timeline: [{ name: "change", at: "30s", do: { run } }] })
 const durationOf = (draft: DraftFiles) => objectOf(specOf(draft)["experiment"])["duration"]
 
-test("a Job starts in the run, which is long enough for its last attempt", async () => {
+test("a Job starts in the run, which is long enough for its last attempt @slow", async () => {
   const { draft, comparison } = await resultOf(draftWithSlider(job, "backoffLimit"))
   expect(durationOf(draft)).toBe("12m")
   expect(figureAt(draft, "backoffLimit", 6)).toEqual(["7 attempts fail, and Job import fails after 647 s"])
@@ -93,20 +92,20 @@ test("a Job starts in the run, which is long enough for its last attempt", async
   expect(figureAt(withGoals, "backoffLimit", 6).slice(1)).toEqual([false, true, false])
 })
 
-test("a drain that a budget blocks never ends", async () => {
+test("a drain that a budget blocks never ends @slow", async () => {
   const drain = running("kubectl drain node-1 --ignore-daemonsets")
   const { draft } = await resultOf(draftWithSlider(withBudget, "minAvailable", drain))
   expect(figureAt(draft, "minAvailable", 2)).toEqual([expect.stringMatching(/^kubectl drain takes 1\.\d s$/)])
   expect(figureAt(draft, "minAvailable", 3)).toEqual(["kubectl drain never ends"])
 })
 
-test("a command that fails at one end gives its exit code, and does not fail the run", async () => {
+test("a command that fails at one end gives its exit code, and does not fail the run @slow", async () => {
   const drain = running("kubectl drain node-1 --ignore-daemonsets --timeout=20s")
   const { draft } = await resultOf(draftWithSlider(withBudget, "minAvailable", drain))
   expect(figureAt(draft, "minAvailable", 3)).toEqual(["kubectl drain takes 20 s, and kubectl drain exits with code 1"])
 })
 
-test("a field that takes words becomes choices, and all that is offered is valid", async () => {
+test("a field that takes words becomes choices, and all that is offered is valid @slow", async () => {
   const cronJob = `apiVersion: batch/v1
 kind: CronJob
 metadata: {name: report}
@@ -130,7 +129,7 @@ spec:
   }
 })
 
-test("a workload goes back to the setup once the author adds a step, from which a wait is then timed", async () => {
+test("a workload goes back to the setup once the author adds a step, from which a wait is then timed @slow", async () => {
   const { draft: started } = await resultOf(draftWithSlider(web("minReadySeconds: 10"), "minReadySeconds"))
   expect(figureAt(started, "minReadySeconds", 15)).toEqual(["Deployment web is Available after 16 s"])
   const step = { name: "restart", at: "30s", do: { run: "kubectl rollout restart deploy/web" } }
@@ -156,7 +155,7 @@ function adviceFor({ draft, comparison }: FoundResult): string | undefined {
   return adviceOn({ spec, inventory }, { comparison, isSearching: false })
 }
 
-test("a CronJob's Jobs are counted, for long enough to reach the highest limit", async () => {
+test("a CronJob's Jobs are counted, for long enough to reach the highest limit @slow", async () => {
   const limit = "successfulJobsHistoryLimit"
   const cronJob = `apiVersion: batch/v1
 kind: CronJob
@@ -182,20 +181,20 @@ spec:
   template: {spec: {restartPolicy: Never, containers: [{name: a, image: busybox, command: [sleep, "20"]}]}}
 `
 
-test("a result that repeats the setting comes second", async () => {
+test("a result that repeats the setting comes second @slow", async () => {
   const { draft } = await resultOf(draftWithSlider(work, "completions"))
   expect(figureAt(draft, "completions", 4)).toEqual([
     expect.stringMatching(/^Job work completes after \d+ s, and 4 Pods complete$/),
   ])
 })
 
-test("a Job that only needs longer than the longest run is not said to never complete", async () => {
+test("a Job that only needs longer than the longest run is not said to never complete @slow", async () => {
   const { comparison } = await resultOf(withRange(draftWithSlider(work, "completions"), "completions", 2, 50))
   const time = comparison.differences.find(({ quantity }) => quantity.type === "condition")
   expect(time && rangeOf(time)).toMatch(/ s to over \d+ s$/)
 })
 
-test("what never happens at one end comes first, and a figure about the start needs no fault", async () => {
+test("what never happens at one end comes first, and a figure about the start needs no fault @slow", async () => {
   const slowStart = web("").replace(
     'image: "nginx:1.27"',
     `image: busybox, command: [sh, -c, "sleep 30; httpd -f -p 8080"],
@@ -211,7 +210,7 @@ test("what never happens at one end comes first, and a figure about the start ne
   expect(adviceFor(await resultOf(draftWithSlider(web(""), "replicas")))).toBe("onlyStart")
 })
 
-test("the author's own results and duration stay", async () => {
+test("the author's own results and duration stay @slow", async () => {
   const draft = draftWithSlider(web(""), "replicas")
   const found = await resultOf(draft, { readouts: false, duration: false })
   expect(found.draft).toBe(draft)

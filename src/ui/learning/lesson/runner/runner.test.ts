@@ -1,4 +1,3 @@
-// @slow
 import { runInNewContext } from "node:vm"
 import { beforeEach, expect, test, vi } from "vitest"
 import { handleLessonRequest } from "../../../../worker/session/lesson-reader.ts"

@@ -1,4 +1,3 @@
-// @slow
 // The layout of every view, without a browser: over the states of the lessons, and over random clusters.
 import * as fc from "fast-check"
 import { describe, expect, test } from "vitest"
@@ -145,7 +144,7 @@ describe("the states of a lesson", () => {
     (_, i) => folders[(first + i) % folders.length] ?? "",
   )
   test.each(sample.map((folder) => [folder.slice(folder.lastIndexOf("/") + 1), folder]))(
-    "%s is laid out without faults",
+    "%s is laid out without faults @slow",
     (_, folder) => {
       const files = filesIn(folder)
       const lesson = readLesson(files)
@@ -284,7 +283,7 @@ const movedCards = (before: Layout, after: Layout): readonly string[] =>
     })
     .map(({ id }) => id)
 
-describe("a random cluster", () => {
+describe("a random cluster @slow", () => {
   const numRuns = caseCount(1_000, 60)
 
   test("has no cards that overlap or are too narrow, also after it changes", async () => {

@@ -1,4 +1,3 @@
-// @slow
 import { expect, test } from "vitest"
 import { FakePage } from "../../../../worker/fixtures/page.ts"
 import { draft, replaceDraft, showBuffer, setDraftText } from "../draft.ts"
@@ -11,7 +10,7 @@ import { world } from "../../../cluster/engine/world.ts"
 const updateFiles = (changes: Parameters<typeof mergeFiles>[1]) =>
   world.setState(({ files }) => ({ files: mergeFiles(files, changes) }))
 
-test("a save writes the exact text under any name while paused, and replays after a rewind", async () => {
+test("a save writes the exact text under any name while paused, and replays after a rewind @slow", async () => {
   const page = await new FakePage(1).boot()
   const start = await page.frame()
   const files = [
