@@ -54,7 +54,10 @@ export const layers = {
     ["session"],
     ["fixtures"],
   ],
-  "src/dev": [["testing"], ["bench", "reference"]],
+  "src/dev": [
+    ["testing", "page-testing"],
+    ["bench", "reference"],
+  ],
   "src/ui": [
     ["platform"],
     ["view-state"],
