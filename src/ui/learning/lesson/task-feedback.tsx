@@ -19,7 +19,7 @@ import { useCheckPath } from "../../tools/why/use-check-path.ts"
 import { MessageView } from "../../tools/why/message-view.tsx"
 import { useFailedCheck } from "../../view-state/failed-check.ts"
 import { noteClasses, StepMessage, type MessageProps } from "./step-message.tsx"
-import { isUnmet, questionAt, taskMessages } from "./task-messages.ts"
+import { feedbackState, questionAt, taskMessages } from "./task-messages.ts"
 import { StoppedPath, Trial } from "./trial.tsx"
 
 interface Props {
@@ -55,26 +55,23 @@ export function TaskFeedback({
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find((each) => each.name === name))
   const values = useProgress(({ journeys }) => journeys[lesson.id]?.walk.values)
   const isPast = useWorld(inHistory)
-  const { state = "waiting", openingStep } = goal ?? {}
-  const isNeeded = isUnmet(goal) && (isAsked || state === "failed" || (hasActed && !isPast))
+  const state = feedbackState(goal, { isAsked, hasActed, isPast })
   const question: GoalQuestion = {
     ...questionAt(lesson, step, name, values),
     ...(isAsked && { wantsComparison: true }),
   }
-  const report = useGoalReport(question, isNeeded)
+  const report = useGoalReport(question, state === "diagnosing")
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
   const path = useCheckPath(question, report)
 
   function messages(): readonly Message[] {
-    if (!goal || state === "waiting") {
-      const reason = openingStep?.dueAt === undefined ? (isPast ? "rewound" : "early") : "beforeCountdown"
-      return isAsked ? [waiting(t(`lesson>check>${reason}`))] : []
-    }
-    return taskMessages(t, goal, report, isAsked)
+    if (state === "silent") return []
+    if (state === "diagnosing") return goal ? taskMessages(t, goal, report, isAsked) : []
+    return [waiting(t(`lesson>check>${state}`))]
   }
   const hasTried = stage === "settled" || (stage === "unattempted" && hasActed)
-  const restart = state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
+  const restart = goal?.state === "open" && hasTried && offersRestart(lesson.steps[step]) && (
     <Button
       icon={Undo2}
       disappears

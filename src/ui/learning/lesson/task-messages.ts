@@ -24,6 +24,36 @@ export function questionAt(
 export const isUnmet = (goal: GoalView | undefined): boolean =>
   goal?.state === "failed" || (goal?.state === "open" && goal.holdsSince === undefined)
 
+/**
+ * - "silent": the goal is met, or the learner has neither asked nor tried anything.
+ * - "diagnosing": the worker is asked what is missing.
+ * - The others say why a goal that the learner has asked about is not open yet.
+ */
+export type FeedbackState = "silent" | "diagnosing" | "early" | "rewound" | "beforeCountdown"
+
+export interface LearnerActivity {
+  /** Whether they have pressed Check. */
+  readonly isAsked: boolean
+  /** Whether they have sent the cluster an input in this step. */
+  readonly hasActed: boolean
+  /** Whether they are looking at the past. */
+  readonly isPast: boolean
+}
+
+export function feedbackState(
+  goal: GoalView | undefined,
+  { isAsked, hasActed, isPast }: LearnerActivity,
+): FeedbackState {
+  if (!goal || goal.state === "waiting") {
+    if (!isAsked) return "silent"
+    if (goal?.openingStep?.dueAt !== undefined) return "beforeCountdown"
+    return isPast ? "rewound" : "early"
+  }
+  if (!isUnmet(goal)) return "silent"
+  if (isAsked || goal.state === "failed") return "diagnosing"
+  return hasActed && !isPast ? "diagnosing" : "silent"
+}
+
 /** What there is to say about a goal that has opened. `isAsked` is set once the learner has pressed Check. */
 export function taskMessages(
   t: Text,
