@@ -2,7 +2,7 @@ import type { Registry } from "../../../core/api/registry.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { nearest } from "../../../core/base/spelling.ts"
-import { fieldMeant, homesBelow, listFor, shapesIn, type Struct } from "./shape.ts"
+import { fieldMeant, homesBelow, listFor, shapesIn, successorOf, type Struct } from "./shape.ts"
 
 /** How to correct a field. `path` is the field that the sentence is about, or "" if that is not known. */
 export interface FieldHint {
@@ -76,6 +76,8 @@ function unknownFieldHint(root: Level, path: string): string | undefined {
   const key = segments.join(".")
   if (!Object.hasOwn(level.value, key)) return undefined
   if (key.includes("\u00a0")) return "This line has a no-break space (U+00A0). Replace it with a normal space."
+  const successor = successorOf(level.struct, key)
+  if (successor) return `\`${key}\` is from an earlier version of this API. The field is now \`${successor}\`.`
   const meant =
     fieldMeant(level.struct, key, Object.keys(level.value)) ?? listFor(level.struct, keysOfItems(level.value[key]))
   if (meant) return `\`${key}\` is not a field here. Did you mean \`${meant}\`?`

@@ -71,3 +71,11 @@ test.each([
   ["apiVersion", "cat <<EOF | kubectl apply -f -\napiVersion", "Line 1 belongs to a shell command."],
   ["replicas: 2", "replicas: {{ .Values.replicas }}0", "This is a Helm template"],
 ])("explains %j written as %j", (from, to, hint) => expect(hintAfter(from, to)).toContain(hint))
+
+test.each([
+  [{ backend: {} }, "spec.backend", "`defaultBackend`"],
+  [{ defaultBackend: { serviceName: "web" } }, "spec.defaultBackend.serviceName", "`service.name`"],
+])("a field of a removed version gets its successor: %j", (spec, path, successor) => {
+  const ingress = { apiVersion: "networking.k8s.io/v1", kind: "Ingress", spec }
+  expect(hintFor(ingress, unknownField(path), builtinRegistry)?.text).toContain(`The field is now ${successor}.`)
+})

@@ -1,6 +1,6 @@
 // Decides from the schema where an entry of a manifest belongs.
 import { columnWithin, lineageOf, shapeWithin, type Entry } from "./outline.ts"
-import { fieldMeant, homesBelow, isScalar, listFor, type Shape } from "./shape.ts"
+import { fieldMeant, homesBelow, isScalar, listFor, successorOf, type Shape } from "./shape.ts"
 
 export interface Home {
   /** The mapping or list that should have the entry. */
@@ -101,7 +101,7 @@ function distantHome(field: Entry, open: readonly Entry[], entries: readonly Ent
   const { parent, key } = field
   if (parent?.shape?.is !== "struct") return undefined
   const present = parent.children.map((each) => each.key)
-  if (fieldMeant(parent.shape, key, present) !== undefined) return undefined
+  if ((successorOf(parent.shape, key) ?? fieldMeant(parent.shape, key, present)) !== undefined) return undefined
   const [above] = open
   const mapAbove = above?.shape?.is === "map" && suits(field, above.shape.of) && field.value !== "" ? above : undefined
   if (mapAbove?.children.length === 0) return { parent: mapAbove }

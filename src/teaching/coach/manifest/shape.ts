@@ -81,6 +81,25 @@ export function fieldMeant({ names, required }: Struct, key: string, present: re
   return nearest(key, absent) ?? longer
 }
 
+/** Fields of removed API versions, and the paths that have replaced them. */
+const successors: ReadonlyMap<string, string> = new Map([
+  ["backend", "defaultBackend"],
+  ["serviceName", "service.name"],
+  ["servicePort", "service.port"],
+  ["targetAverageUtilization", "target.averageUtilization"],
+  ["targetAverageValue", "target.averageValue"],
+  ["targetValue", "target.value"],
+  ["metricName", "metric.name"],
+])
+
+/** What has replaced a key in this mapping, if the key is from an earlier version of its API. */
+export function successorOf(struct: Struct, key: string): string | undefined {
+  const path = successors.get(key)
+  const [first = "", second] = path?.split(".") ?? []
+  const field = struct.field(first)
+  return field?.is === "struct" && (second === undefined || field.field(second)) ? path : undefined
+}
+
 /** The one list of a mapping whose items have all these keys. It tells what a list with an unknown name was meant to be. */
 export function listFor(struct: Struct, itemKeys: readonly string[]): string | undefined {
   const [only, other] = struct.names.filter((name) => {
