@@ -1,6 +1,7 @@
 // Reads what people paste: manifests with anything around them.
 import { positionsIn } from "../../../core/api/yaml-positions.ts"
 import { readToolDocuments } from "../../../core/api/yaml.ts"
+import { stepsTo } from "../../../core/base/field-path.ts"
 import { helmAdvice, helmLineIn } from "../../../core/base/helm-template.ts"
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
@@ -102,38 +103,4 @@ export function lineOf({ object, document, item }: Source, path: string): number
   const steps = stepsTo(object, path).map((step) => (typeof step === "number" ? `[${step}]` : `.${step}`))
   const place = (item + (steps.join("") || ".kind")).replace(/^\./, "")
   return document.line + positionsOf(document)(place).line - 1
-}
-
-/** The keys and indexes that lead to a field, as far as the object has them. */
-export function stepsTo(object: JsonObject, path: string): readonly (string | number)[] {
-  const segments = [...path.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([whole, inner]) => inner ?? whole)
-  const steps: (string | number)[] = []
-  let value: Json | undefined = object
-  while (segments.length > 0) {
-    const step: string | number | undefined = takeStep(value, segments)
-    if (step === undefined) break
-    steps.push(step)
-    value = typeof step === "number" ? (value as readonly Json[])[step] : valueAt(value, [step])
-  }
-  return steps
-}
-
-/** Removes the segments that it uses. */
-function takeStep(value: Json | undefined, segments: string[]): string | number | undefined {
-  const [first = ""] = segments
-  if (Array.isArray(value)) {
-    const items: readonly Json[] = value
-    const index = /^\d+$/.test(first) ? Number(first) : items.findIndex((each) => textAt(each, "name") === first)
-    if (index >= 0 && index < items.length) {
-      segments.shift()
-      return index
-    }
-    // Go's type errors have no indexes.
-    const withField = items.findIndex((each) => isObject(each) && first in each)
-    return withField < 0 ? undefined : withField
-  }
-  if (!isObject(value)) return undefined
-  // A key may have dots, so the longest match wins.
-  const length = segments.findLastIndex((_, i) => segments.slice(0, i + 1).join(".") in value) + 1
-  return length === 0 ? undefined : segments.splice(0, length).join(".")
 }

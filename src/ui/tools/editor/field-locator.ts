@@ -1,4 +1,5 @@
 import { isMap, isNode, isScalar, isSeq, parseDocument, type Node, type Pair } from "yaml"
+import { followPath, segmentsOf } from "../../../core/base/field-path.ts"
 import type { Json } from "../../../core/base/json.ts"
 import { normalizeYaml } from "../../../core/base/yaml-normalize.ts"
 import { splitDocuments } from "../../../core/base/yaml-split.ts"
@@ -94,6 +95,7 @@ function findIn(source: string, first: number): FieldLocator {
   const starts = [0]
   for (const line of own) starts.push((starts.at(-1) ?? 0) + line.length + 1)
   const { contents } = parseDocument(text, parseOptions)
+  const data = dataOf(contents)
   const placeAt = (from: number, to: number): TextRange => {
     const index = Math.max(
       0,
@@ -104,7 +106,7 @@ function findIn(source: string, first: number): FieldLocator {
     return { line: first + index, column, endColumn: Math.max(column + 1, column + end - from) }
   }
   return (_, path, isKey = false) => {
-    const found = contents && walk(contents, segmentsOf(path), firstKey(contents), isKey)
+    const found = contents && rangeOfField(contents, data, path, isKey)
     return found
       ? placeAt(sourceOffset(found[0]), sourceOffset(found[1]))
       : placeAt(firstText(own, starts), firstText(own, starts) + 1)
@@ -126,49 +128,25 @@ function firstText(lines: readonly string[], starts: readonly number[]): number 
   return index < 0 ? 0 : (starts[index] ?? 0) + (lines[index]?.search(/\S/) ?? 0)
 }
 
-/** Follows the path as far as possible. `above` is the range to mark if it goes no further. */
-function walk(node: unknown, path: readonly string[], above: Range, isKey: boolean): Range {
-  const [segment, ...rest] = path
-  if (segment === undefined) return isScalar(node) && node.value !== null ? rangeOf(node) : above
-  if (isSeq(node) && !/^\d+$/.test(segment)) {
-    const named = node.items.find((each) => isMap(each) && each.get("name") === segment)
-    if (named) return walk(named, rest, firstKey(named as Node), isKey)
-    // Go's type errors omit list indexes, so use the first item that has the field.
-    const item = node.items.find((each) => isMap(each) && pairOf(each.items, path).pair) ?? node.items[0]
-    return item === undefined ? above : walk(item, path, above, isKey)
-  }
-  if (isSeq(node)) {
-    const item = node.items[Number(segment)]
-    return item === undefined ? above : walk(item, rest, isScalar(item) ? rangeOf(item) : firstKey(item as Node), isKey)
-  }
-  if (!isMap(node)) return above
-  const { pair, after } = pairOf(node.items, path)
-  if (!pair) return above
-  const key = rangeOf(pair.key)
-  return after.length === 0 && (isKey || !isScalar(pair.value)) ? key : walk(pair.value, after, key, isKey)
+/** A node as plain data. Unlike the library's conversion, it takes a text with errors, and does not follow aliases. */
+function dataOf(node: unknown): Json {
+  if (isSeq(node)) return node.items.map(dataOf)
+  if (isMap(node)) return Object.fromEntries(node.items.map((pair) => [keyOf(pair), dataOf(pair.value)]))
+  return isScalar(node) ? String(node.value) : null
 }
 
-/**
- * The map entry for the next part of the path. Keys may contain dots ("index.html"), so the longest match wins. Of
- * duplicate keys the last wins, as in Kubernetes.
- */
-function pairOf(
-  items: readonly Pair[],
-  path: readonly string[],
-): { readonly pair: Pair | undefined; readonly after: readonly string[] } {
-  for (let length = path.length; length > 0; length--) {
-    const key = path.slice(0, length).join(".")
-    const pair = items.findLast((item) => isScalar(item.key) && String(item.key.value) === key)
-    if (pair) return { pair, after: path.slice(length) }
-  }
-  return { pair: undefined, after: [] }
-}
+const keyOf = ({ key }: Pair): string => (isScalar(key) ? String(key.value) : "")
 
-/**
- * "spec.containers[0].ports[name]" → spec, containers, 0, ports, name. Text in brackets is one segment, even with dots.
- */
-function segmentsOf(path: string): string[] {
-  return [...path.matchAll(/\[([^\]]*)\]|[^.[\]]+/g)].map(([whole, inner]) =>
-    (inner ?? whole).replace(/^"(.*)"$/, "$1"),
-  )
+/** The range of a field's plain value or key, or else that of its nearest ancestor. */
+function rangeOfField(root: Node, data: Json, path: string, isKey: boolean): Range {
+  const { steps, isFound } = followPath(data, path)
+  let node: unknown = root
+  let range = firstKey(root)
+  for (const step of steps) {
+    // Of duplicate keys the last wins, as in Kubernetes.
+    const pair: Pair | undefined = isMap(node) ? node.items.findLast((each) => keyOf(each) === step) : undefined
+    node = isSeq(node) ? node.items[Number(step)] : pair?.value
+    range = pair ? rangeOf(pair.key) : firstKey(node as Node)
+  }
+  return isFound && !isKey && isScalar(node) && node.value !== null ? rangeOf(node) : range
 }

@@ -1,13 +1,13 @@
 // Takes a fault out of a copy of the text, so that the next run gets further. It is no repair, and is never shown.
+import { stepsTo, type Step } from "../../../core/base/field-path.ts"
 import { listAt, nameOf, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { focusOf, type Gate } from "../../../teaching/path/contract.ts"
 import { kindOf } from "../../../teaching/resilience/manifest.ts"
 import { podLabelsOf, podSpecOf } from "../../../teaching/resilience/pod-specs.ts"
-import { stepsTo } from "../../../teaching/resilience/reading/pasted.ts"
 import type { Finding } from "../../protocol/start-test.ts"
 
-type Steps = readonly (string | number)[]
+type Steps = readonly Step[]
 
 function replacedIn(parent: Json | undefined, [step, ...rest]: Steps, value: Json | undefined): Json | undefined {
   if (step === undefined) return value

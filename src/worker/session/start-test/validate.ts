@@ -1,5 +1,6 @@
 // The faults for which kubectl or the API server would refuse a text, whatever the cluster has in it.
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
+import { stepsTo } from "../../../core/base/field-path.ts"
 import { nameOf, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { focusOf } from "../../../teaching/path/contract.ts"
@@ -9,7 +10,7 @@ import { isCustomVersion, kindOf } from "../../../teaching/resilience/manifest.t
 import { podLabelsOf } from "../../../teaching/resilience/pod-specs.ts"
 import { withoutAssignedFields } from "../../../teaching/resilience/reading/assigned-fields.ts"
 import type { Block } from "../../../teaching/resilience/reading/manifest-blocks.ts"
-import { lineOf, stepsTo, type Source } from "../../../teaching/resilience/reading/pasted.ts"
+import { lineOf, type Source } from "../../../teaching/resilience/reading/pasted.ts"
 import type { CheckedProblem } from "../../protocol/protocol.ts"
 import type { Finding } from "../../protocol/start-test.ts"
 import { checkText } from "../check-manifest.ts"
