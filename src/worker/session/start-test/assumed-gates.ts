@@ -34,6 +34,10 @@ function objectsBehind(object: JsonObject, track: Track, it: Preparation): reado
   ]
 }
 
+/** The workloads whose Pods a track leads to. */
+export const workloadsBehind = (object: JsonObject, track: Track, it: Preparation): readonly JsonObject[] =>
+  objectsBehind(object, track, it).filter((each) => podSpecOf(each) !== undefined)
+
 export function assumptionsBehind(object: JsonObject, track: Track, it: Preparation): readonly Assumption[] {
   const objects = objectsBehind(object, track, it)
   const word = track.gates.find(({ name }) => name === "service")?.word

@@ -1,7 +1,7 @@
 // The track of an object that never got into the cluster.
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import type { Gate, GateName, PathSubject, Track } from "../../../teaching/path/contract.ts"
+import { endOf, type Gate, type GateName, type PathSubject, type Track } from "../../../teaching/path/contract.ts"
 import { alone, cardOf, fact, unreached, words } from "../../../teaching/path/parts.ts"
 import { workloadKinds } from "../../../teaching/path/pod/workload-tracks.ts"
 import { fieldIn } from "../../../teaching/resilience/assumptions/preparation.ts"
@@ -59,3 +59,13 @@ export const refused = (object: JsonObject, line: number, refusal: Refusal): Fin
   isCertain: refusal.type !== "doubt",
   track: refusedTrack(object, refusal),
 })
+
+/** Stops a request's track at the Pods of its Service, which a refused workload would have had. */
+export function withoutPods(track: Track, workload: Track): Track {
+  const at = track.gates.findIndex(({ name, state }) => name === "pods" && state !== "unreached")
+  const refusal = endOf(workload)
+  if (at < 0 || !refusal) return track
+  const pods: Gate = { ...refusal, name: "pods", word: words("ready-of", { ready: 0, all: 0 }) }
+  const later = track.gates.slice(at + 1).map(({ name }) => unreached(name))
+  return { ...track, gates: [...track.gates.slice(0, at), pods, ...later] }
+}

@@ -21,13 +21,15 @@ import { startCluster, type TestCluster } from "../../../teaching/resilience/tes
 import { contextOf } from "../../../teaching/why/not/blockers.ts"
 import { clusterSnapshot, type ClusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
 import { viewHosts } from "../../observers/host-view.ts"
-import { assumptionsBehind, withAssumedGates } from "./assumed-gates.ts"
+import { assumptionsBehind, withAssumedGates, workloadsBehind } from "./assumed-gates.ts"
 import { refusedTrack, trackIdOf } from "./refused-track.ts"
 
 export interface RunTrack {
   readonly track: Track
   /** The object of the text that it belongs to. */
   readonly object: JsonObject
+  /** Those whose Pods it leads to. */
+  readonly workloads: readonly JsonObject[]
   /** Those on which it depends. */
   readonly assumptions: readonly Assumption[]
 }
@@ -79,7 +81,8 @@ export function runOnce(objects: readonly JsonObject[], choices: Choices, skippe
     return own.map((track, k): RunTrack => {
       const assumptions = assumptionsBehind(object, track, preparation)
       const id = trackIdOf(object) + (k === 0 ? "" : ` ${k}`)
-      return { track: withAssumedGates({ ...track, id }, assumptions, choices), object, assumptions }
+      const workloads = workloadsBehind(object, track, preparation)
+      return { track: withAssumedGates({ ...track, id }, assumptions, choices), object, workloads, assumptions }
     })
   })
   return { tracks, assumptions: preparation.assumptions, choices, waiting: skipped }

@@ -63,6 +63,13 @@ describe("faults of the text", () => {
     ["job.yaml", "fault | running | - name: import"],
   ])("finds the one in %s", (name, finding) => expect(found(input(name))).toEqual([finding]))
 
+  it("shows no Pods behind the Service of a refused Deployment", () => {
+    const { tracks } = run(file(deployment("imagePullpolicy: Always"), service()))
+    const gates = tracks.find(({ id }) => id.startsWith("Service"))?.gates ?? []
+    expect(gates.map(({ state }) => state)).toEqual(["passed", "stopped", "unreached"])
+    expect(sentencesText(gates[1]!)).toContain("The API server refuses Deployment web.")
+  })
+
   it("goes on past a wrong selector, a misspelt field and a removed API version", () => {
     const old = deployment("imagePullpolicy: Always").replace("apps/v1", "extensions/v1beta1")
     expect(found(file(old, service("wbe", 8080)))).toEqual([

@@ -16,6 +16,7 @@ import { assumedInReading } from "./assumed-in-reading.ts"
 import { withoutFaults } from "./bypass.ts"
 import { findingsIn, withoutRepeats } from "./findings.ts"
 import { forReader, type Reader } from "./for-reader.ts"
+import { withoutPods } from "./refused-track.ts"
 import { runOnce, type Run, type RunTrack } from "./run.ts"
 import { validate } from "./validate.ts"
 
@@ -72,12 +73,17 @@ export function* testStart(text: string, choices: Choices = {}): Generator<Start
   }
 }
 
-/** An invalid object has run without its fault, but its track ends there. */
+/** An invalid object has run without its fault, but its track ends there, and so do those that lead to its Pods. */
 function tracksOf(run: Run, invalid: readonly Finding[], reader: Reader): readonly Track[] {
   const refused = invalid.filter(({ isCertain }) => isCertain).map(({ track }) => track)
-  const isRefused = ({ object }: RunTrack): boolean =>
-    refused.some(({ label }) => label === `${kindOf(object)} ${nameOf(object)}`)
-  const others = run.tracks.filter((each) => !isRefused(each)).map(({ track }) => forReader(track, reader))
+  const refusalOf = (object: JsonObject): Track | undefined =>
+    refused.find(({ label }) => label === `${kindOf(object)} ${nameOf(object)}`)
+  const asWritten = ({ track, workloads }: RunTrack): Track => {
+    const [first, ...more] = workloads.map(refusalOf)
+    const shown = forReader(track, reader)
+    return first && more.every(Boolean) ? withoutPods(shown, first) : shown
+  }
+  const others = run.tracks.filter(({ object }) => !refusalOf(object)).map(asWritten)
   const all = [...refused, ...others, ...invalid.map(({ track }) => track)]
   return all.filter(({ id }, i) => all.findIndex((each) => each.id === id) === i)
 }
