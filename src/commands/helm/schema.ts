@@ -1,6 +1,7 @@
 // Checks values against values.schema.json, with the messages of the validator that Helm uses.
 import { Validator, type OutputUnit, type Schema, type SchemaDraft } from "@cfworker/json-schema"
 import { readJson } from "../../core/api/json-text.ts"
+import { isObject, type Json } from "../../core/base/json.ts"
 import { printError, type Run } from "../../machine/command-kit/effects.ts"
 import { commandError } from "../../machine/command-kit/errors.ts"
 import type { Flags } from "../../machine/command-kit/flags.ts"
@@ -66,19 +67,42 @@ function draftOf(schema: unknown): SchemaDraft {
         : "2020-12"
 }
 
+/** The values of these keywords are data, not schemas. */
+const dataKeywords: readonly string[] = ["const", "enum", "default", "examples"]
+/** The keys under these keywords are names, not keywords. */
+const namingKeywords: readonly string[] = [
+  "properties",
+  "patternProperties",
+  "definitions",
+  "$defs",
+  "dependencies",
+  "dependentSchemas",
+]
+
+/** A schema without the keywords that the library cannot follow. Adds the remote schemas that it names to `skipped`. */
+function forLibrary(schema: Json, skipped: Set<string>, hasNames = false): Json {
+  if (Array.isArray(schema)) return (schema as readonly Json[]).map((item) => forLibrary(item, skipped))
+  if (!isObject(schema)) return schema
+  const entries = Object.entries(schema).flatMap(([key, value]): readonly (readonly [string, Json])[] => {
+    if (hasNames) return [[key, forLibrary(value, skipped)]]
+    if (dataKeywords.includes(key)) return [[key, value]]
+    if (typeof value !== "string") return [[key, forLibrary(value, skipped, namingKeywords.includes(key))]]
+    // The library refuses dialects that charts often name, such as draft 6. It gets the nearest one that it has.
+    if (key === "$schema") return []
+    // Generated schemas give each property such an id, and the library refuses one that was copied.
+    if (key === "$id" && value.startsWith("#/")) return []
+    if (key !== "$ref" || !/^https?:/.test(value)) return [[key, value]]
+    skipped.add(value.replace(/#.*/, ""))
+    return []
+  })
+  return Object.fromEntries(entries)
+}
+
 function* violations(chart: Chart, text: string, values: ValueMap): Run<string[]> {
   const read = readJson(text)
   if (read && "problem" in read) return [read.problem]
   const skipped = new Set<string>()
-  const schema = JSON.parse(text, (key, value: unknown) => {
-    // The library refuses dialects that charts often name, such as draft 6. It gets the nearest one that it has.
-    if (key === "$schema" && typeof value === "string") return undefined
-    // Generated schemas give each property such an id, and the library refuses one that was copied.
-    if (key === "$id" && typeof value === "string" && value.startsWith("#/")) return undefined
-    if (key !== "$ref" || typeof value !== "string" || !/^https?:/.test(value)) return value
-    skipped.add(value.replace(/#.*/, ""))
-    return undefined
-  }) as Schema
+  const schema = forLibrary(JSON.parse(text) as Json, skipped) as Schema
   const warn = (what: string): Run<void> =>
     printError(`Warning: values.schema.json of ${chart.name}: ${what} is not simulated, so it was not checked\n`)
   for (const url of skipped) yield* warn(`the remote schema ${url}`)
