@@ -107,11 +107,15 @@ export function* listingNotices({ kind, items }: Listing): NetworkRun<readonly s
   ]
 }
 
-/** For a response of the Metrics API, as `kubectl top pods` gets it. */
+/** For a response of the Metrics API, as `kubectl top` gets it. A Node's metrics do not say which Pods they include. */
 export function* usageNotices({ path }: Request, outcome: Outcome): NetworkRun<readonly string[]> {
-  if (!/^\/apis\/metrics\.k8s\.io\/.*\/pods\b/.test(path) || "error" in outcome || !isObject(outcome.body)) return []
+  const [, plural] = /^\/apis\/metrics\.k8s\.io\/[^/]+\/(?:namespaces\/[^/]+\/)?(pods|nodes)\b/.exec(path) ?? []
+  if (plural === undefined || "error" in outcome || !isObject(outcome.body)) return []
+  const all = yield* recallWorkloads()
+  if (plural === "nodes")
+    return all.length === 0 ? [] : [`${notSimulated(all)}, so the usage that such Pods add to a Node is invented`]
   const pods = [outcome.body, ...listAt(outcome.body, "items")]
-  const measured = (yield* recallWorkloads()).filter((workload) => pods.some((pod) => ownsPod(workload, pod)))
+  const measured = all.filter((workload) => pods.some((pod) => ownsPod(workload, pod)))
   if (measured.length === 0) return []
   return [`${notSimulated(measured)}, so this usage is invented. Do not base requests or limits on it`]
 }
