@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { isIncomplete } from "./lines.ts"
+import { commandsIn, isIncomplete } from "./lines.ts"
 
 test.each([
   ["echo a |", true],
@@ -7,3 +7,21 @@ test.each([
   ["echo a >", false],
   ["kubectl logs <pod>", false],
 ])("%j needs another line: %s", (line, expected) => expect(isIncomplete(line)).toBe(expected))
+
+test("each line of a block is a command, unless it is continued", () => {
+  expect(commandsIn("kubectl get pods \\\n  -o wide\n\necho what to do")).toEqual([
+    "kubectl get pods \\\n  -o wide",
+    "echo what to do",
+  ])
+})
+
+test.each([
+  "for n in 1 2; do\n  echo $n\ndone",
+  "for n in 1 2;do echo $n # each\ndone",
+  "if true\nthen\n  ls\nfi",
+  "cat <<END\na\nEND",
+  "kubectl patch pod web -p '\nspec: {}'",
+  "ls |\n  wc",
+])("%j is one command", (text) => {
+  expect(commandsIn(text)).toEqual([text])
+})

@@ -16,6 +16,18 @@ export function isIncomplete(source: string): boolean {
   return opened || nodesOf(script).some((node) => node["type"] === "HereDoc" && node["closing"] === undefined)
 }
 
+/** Splits a text into the commands that a shell would read from it one by one. */
+export function commandsIn(text: string, canBegin = (_line: string): boolean => true): readonly string[] {
+  const commands: string[] = []
+  const lines: string[] = []
+  for (const line of text.split(/\r?\n/)) {
+    if (lines.length === 0 && (/^\s*(#|$)/.test(line) || !canBegin(line))) continue
+    lines.push(line)
+    if (!isIncomplete(lines.join("\n"))) commands.push(lines.splice(0).join("\n"))
+  }
+  return lines.length > 0 ? [...commands, lines.join("\n")] : commands
+}
+
 type Node = Readonly<Record<string, unknown>>
 
 /** Properties of syntax tree nodes that the parser computes lazily, so `Object.keys` does not list them. */

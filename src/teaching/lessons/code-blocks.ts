@@ -18,7 +18,3 @@ export const targetOf = ({ object, namespace }: EditedObject): string =>
 
 /** A file of a machine, as scp names it. */
 export const remotePathOf = ({ host, path }: EditedFile): string => `${host}:${path}`
-
-/** One command a line, except for continued lines. A block with a heredoc, a loop or an `if` runs as a whole. */
-export const commandsIn = (text: string): readonly string[] =>
-  /<<|^\s*(done|fi|esac)\b/m.test(text) ? [text] : text.split(/(?<!\\)\n/).filter((line) => line.trim() !== "")

@@ -1,5 +1,5 @@
 // What a learner who follows a page of a lab would enter.
-import { isIncomplete } from "../../../machine/shell/index.ts"
+import { commandsIn } from "../../../machine/shell/lines.ts"
 import type { Block } from "../contract.ts"
 import { codeOnPage, isKnownProgram } from "./gaps.ts"
 
@@ -9,18 +9,6 @@ export interface Command {
   /** 2 for a command that the page runs in a second terminal. */
   readonly terminal?: number | undefined
   readonly stdin?: string
-}
-
-/** Splits a text into the commands that a shell would read from it one by one. */
-export function commandsIn(text: string, canBegin = (_line: string): boolean => true): readonly string[] {
-  const commands: string[] = []
-  const lines: string[] = []
-  for (const line of text.split(/\r?\n/)) {
-    if (lines.length === 0 && (/^\s*(#|$)/.test(line) || !canBegin(line))) continue
-    lines.push(line)
-    if (!isIncomplete(lines.join("\n"))) commands.push(lines.splice(0).join("\n"))
-  }
-  return lines.length > 0 ? [...commands, lines.join("\n")] : commands
 }
 
 /** A block without a Run button may mix commands with prose and output. */

@@ -1,4 +1,5 @@
 // Takes a lab as a learner would, for `lesson check`. Nothing is ever downloaded.
+import { commandsIn } from "../../../machine/shell/lines.ts"
 import { minutes, seconds } from "../../../core/base/time.ts"
 import { gapsIn, programMissingIn } from "../../../machine/terminal/line-report.ts"
 import type { CommandResult, HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
@@ -6,7 +7,7 @@ import { isBusy, isFailedSetup, type LabRun } from "../../../world/scenarios/lab
 import type { Block, Files, Lesson } from "../contract.ts"
 import { fileAt } from "../paths.ts"
 import { controlPlane } from "./environment.ts"
-import { commandsIn, commandsOnPage, type Command } from "./page-commands.ts"
+import { commandsOnPage, type Command } from "./page-commands.ts"
 import { pitfallsOf } from "./pitfalls.ts"
 import { standInsIn } from "./run-details.ts"
 import { EndlessCommand, orEndless } from "../../../world/cluster/work-limit.ts"

@@ -17,7 +17,7 @@ import { isPanelsDirective, readPanelIds } from "./panels.ts"
 import { readEdited } from "./edit.ts"
 import { experimentSourceIn, readExperimentFile } from "./experiment.ts"
 import { isAssertDirective, readAssertions } from "./assertion.ts"
-import { commandsIn } from "../code-blocks.ts"
+import { commandsIn } from "../../../machine/shell/lines.ts"
 import { filledIn } from "../expressions.ts"
 
 /** A step with its starting line in the file. */
