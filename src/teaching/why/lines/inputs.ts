@@ -7,26 +7,7 @@ import { isBrowserInput } from "../../../commands/browser/inputs.ts"
 import type { GatewayInput } from "../../../world/cluster/gateway.ts"
 import { isTrafficInput, type TrafficInput } from "../../../world/traffic/flows.ts"
 import type { Message } from "../message.ts"
-
-/** Read-only kubectl commands. */
-const reading: readonly string[] = [
-  "get",
-  "describe",
-  "logs",
-  "explain",
-  "api-resources",
-  "version",
-  "top",
-  "events",
-  "diff",
-]
-
-/** `kubectl get` may pipe its objects into a kubectl that writes them. */
-function onlyReads(line: string): boolean {
-  const firstVerb = line.trim().split(/\s+/)[1] ?? ""
-  const pipedVerbs = [...line.matchAll(/\|\s*kubectl (\w+)/g)].map(([, verb = ""]) => verb)
-  return [firstVerb, ...pipedVerbs].every((verb) => reading.includes(verb))
-}
+import { onlyReads } from "./reading-commands.ts"
 
 /** A line that only prepares the shell for the next one: `cd`, `export` or an assignment. */
 const preparation = /^(?:(?:cd|export) [^;&|]*|\w+=[^\s(]*)$/

@@ -1,6 +1,7 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import { seconds } from "../../../core/base/time.ts"
+import { onlyReads } from "../../../teaching/why/lines/reading-commands.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { onFrame } from "../../cluster/engine/connection.ts"
 import { linesUpToNow, useWorld, world } from "../../cluster/engine/world.ts"
@@ -36,11 +37,6 @@ const steps: readonly string[] = ["replicaset/scaled", "pod/deleting", "pod/gone
 /** An image pull counts too, because it takes longest. */
 const isStep = ({ say, about }: EventLogLine): boolean =>
   steps.includes(say) || (say === "event/normal" && about["reason"] === "Pulling")
-
-const readingCommand =
-  /^(kubectl (-n \S+ )?(get|describe|logs|top|rollout (status|history))|docker (ps|logs)|curl|wget|cat|head|ls)\b/
-
-const onlyReads = (command: string): boolean => readingCommand.test(command) && !/\|\s*kubectl\b/.test(command)
 
 const isChange = ({ say, tone, about }: EventLogLine): boolean =>
   tone === "learner" && say !== "play/said" && !onlyReads(String(about["line"] ?? ""))
