@@ -1,30 +1,22 @@
 import { ChevronLeft, ChevronRight, CircleX, ListOrdered } from "lucide-react"
-import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from "react"
-import { useStore } from "zustand"
+import { useState, type KeyboardEvent, type ReactNode } from "react"
 import type { RequestPath } from "../../../worker/protocol/request-path.ts"
 import { useText } from "../../widgets/text.ts"
 import { IconButton } from "../../widgets/icon-button.tsx"
-import { requestChoice, notePathFocused } from "../../tools/actions/request-path.ts"
 import { Drawing } from "./drawing.tsx"
 import { HopDetail, HopList } from "./hop-detail.tsx"
 import { openingHop, sectionsOf } from "./sections.ts"
+import { usePathFocus } from "./use-path-focus.ts"
 
 /** One request: its machines, the current hop, and the controls to step through it. `children` is its heading. */
 export function HopsView({ path, children }: { readonly path: RequestPath; readonly children: ReactNode }): ReactNode {
   const t = useText()
   const [chosen, choose] = useState<number>()
   const [showsList, setShowsList] = useState(false)
-  const root = useRef<HTMLDivElement>(null)
+  const root = usePathFocus()
   const last = path.hops.length - 1
   const index = Math.min(chosen ?? openingHop(path), last)
   const go = (to: number): void => choose(Math.max(0, Math.min(last, to)))
-  const wantsFocus = useStore(requestChoice, (state) => state.wantsFocus)
-  useEffect(() => {
-    if (!wantsFocus) return
-    notePathFocused()
-    // The path may appear only after a command has run. The terminal then keeps the focus.
-    if (!document.activeElement?.matches("input, textarea")) root.current?.focus({ preventScroll: true })
-  }, [wantsFocus])
   const onKeyDown = (event: KeyboardEvent): void => {
     const to = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: last }[event.key]
     if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return

@@ -1,14 +1,15 @@
 import { List } from "lucide-react"
-import { useEffect, useRef, type ReactNode } from "react"
+import type { ReactNode } from "react"
 import { useStore } from "zustand"
 import type { Path } from "../../../worker/protocol/path.ts"
 import type { RequestPath } from "../../../worker/protocol/request-path.ts"
-import { notePathFocused, requestChoice, showHops, showRequestList } from "../../tools/actions/request-path.ts"
+import { requestChoice, showHops, showRequestList } from "../../tools/actions/request-path.ts"
 import { LivePath } from "../../tools/why/live-path.tsx"
 import { drawingText } from "../../widgets/path/text.ts"
 import { useText } from "../../widgets/text.ts"
 import { HopsView } from "./hops-view.tsx"
 import { Result } from "./result.tsx"
+import { usePathFocus } from "./use-path-focus.ts"
 
 interface Props {
   readonly request: RequestPath
@@ -56,13 +57,7 @@ export function RequestView({ request, gates }: Props): ReactNode {
 }
 
 function Gates({ heading, gates }: Pick<Props, "gates"> & { readonly heading: ReactNode }): ReactNode {
-  const root = useRef<HTMLDivElement>(null)
-  const wantsFocus = useStore(requestChoice, (state) => state.wantsFocus)
-  useEffect(() => {
-    if (!wantsFocus) return
-    notePathFocused()
-    if (!document.activeElement?.matches("input, textarea")) root.current?.focus({ preventScroll: true })
-  }, [wantsFocus])
+  const root = usePathFocus()
   return (
     <div className="@container absolute inset-0 flex flex-col" data-testid="request-gates">
       <div className="flex shrink-0 items-center gap-x-2 border-b border-line px-1 text-small @max-[640px]:flex-wrap">
