@@ -5,6 +5,7 @@ import { commandFailed } from "../../machine/config/klog.ts"
 import { runtimeAt } from "../../machine/config/runtimes.ts"
 import { ignoredSettingsOf, StartupError, type Startup } from "../../machine/config/startup.ts"
 import { commandLine } from "../../machine/config/systemd.ts"
+import { failService } from "../../machine/containers/host/journal.ts"
 import { hostKernelOf, startKernel } from "../../machine/containers/host-kernel/running.ts"
 import { swapTable } from "../../machine/containers/host-kernel/settings.ts"
 import { machineOf, noteError } from "../../machine/containers/programs/startup.ts"
@@ -29,7 +30,7 @@ export function startService(context: Context, machine: KubeletConfig): KubeletC
   const argv = commandLine(context, unit)
   const systemdFails = (error: string, status: string): undefined => {
     log(context, "systemd", `${unit}.service: ${error}`)
-    return exit(context, error, status)
+    return failService(context, error, status)
   }
   if (!argv.ok) return systemdFails(argv.error, "1/FAILURE")
   const [executable = ""] = argv.value
@@ -49,7 +50,7 @@ export function startService(context: Context, machine: KubeletConfig): KubeletC
   } catch (error) {
     if (!(error instanceof StartupError)) throw error
     log(context, "E", commandFailed(error.message))
-    return exit(context, error.message, "1/FAILURE")
+    return failService(context, error.message, "1/FAILURE")
   }
 }
 
@@ -93,13 +94,5 @@ export function exitWithoutRuntime(context: Context, { runtimeEndpoint }: Kubele
   const cause = connectionError(context, runtimeEndpoint) ?? dialError(runtimeEndpoint.replace("unix://", ""))
   const error = `failed to run Kubelet: ${validationError(runtimeEndpoint, cause)}`
   log(context, "E", commandFailed(error))
-  return exit(context, error, "1/FAILURE")
-}
-
-function exit(context: Context, error: string, status: string): undefined {
-  log(context, "systemd", `${unit}.service: Main process exited, code=exited, status=${status}`)
-  log(context, "systemd", `${unit}.service: Failed with result 'exit-code'.`)
-  noteError(context, error, status)
-  context.exit(1)
-  return undefined
+  return failService(context, error, "1/FAILURE")
 }

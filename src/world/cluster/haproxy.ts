@@ -11,7 +11,7 @@ import {
   type ProxyLog,
 } from "../../kubernetes/haproxy/proxy.ts"
 import { fixedSettings, haproxyLogPath, type Listener } from "../../kubernetes/haproxy/settings.ts"
-import { logService } from "../../kubernetes/kubelet/journal.ts"
+import { logService } from "../../machine/containers/host/journal.ts"
 import { ownAddress } from "../../machine/net/host-network.ts"
 import { isLoopback } from "../../machine/net/routing.ts"
 import { clockText } from "../../machine/containers/host/clock.ts"

@@ -2,13 +2,14 @@
 import type { Micros } from "../../../core/base/time.ts"
 import { unitFilesOnDisk, vendorUnitDirectory, type UnitFile } from "../../../machine/config/systemd.ts"
 import { commandOf, pidOf, unitFileOf, unitsOf } from "../../../machine/containers/host/units.ts"
+import { configurationError, configurationOf } from "../../../machine/containers/runtime/containerd.ts"
 import { done } from "../../../machine/shell/commands/contract.ts"
 import { actorId, disabledKey, type Body, type Context, type ProcessFacts } from "../../../core/sim/types.ts"
 import { agoText, clockText } from "../../../machine/containers/host/clock.ts"
 import { exitErrorOf } from "../exit-error.ts"
 import { haproxyJobResult, reloadHaproxy } from "../haproxy.ts"
 import { reportLinked } from "./links.ts"
-import { dead, type Unit, type UnitState } from "./unit.ts"
+import { dead, jobFailure, type Unit, type UnitState } from "./unit.ts"
 
 export const daemonUnits = (context: Context): readonly Unit[] =>
   unitsOf(context).map((process) => daemonUnit(context, process))
@@ -34,6 +35,8 @@ function daemonUnit(context: Context, process: ProcessFacts): Unit {
         sendToInit(context, "stop", name)
         sendToInit(context, "start", name, 2)
       }
+      if (name === "containerd" && configurationError(configurationOf(context)) !== undefined)
+        return done(1, "", jobFailure(`${name}.service`))
       return isHaproxy ? haproxyJobResult(context, "start") : done(0)
     },
     stop: () => sendToInit(context, "stop", name),

@@ -2,7 +2,7 @@
 import { baseName } from "../../../core/base/base-name.ts"
 import { formatTime, instantAt, type Instant } from "../../../core/base/instant.ts"
 import type { UnitCommand } from "../../../machine/config/systemd.ts"
-import { logService } from "../../../kubernetes/kubelet/journal.ts"
+import { logService } from "../../../machine/containers/host/journal.ts"
 import { commonCommands } from "../../../machine/shell/commands/index.ts"
 import { own } from "../../../machine/shell/variables.ts"
 import type { Context } from "../../../core/sim/types.ts"

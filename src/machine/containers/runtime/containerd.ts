@@ -1,5 +1,8 @@
 import { containerdConfigPath } from "../../config/runtimes.ts"
 import type { Context, Program } from "../../../core/sim/types.ts"
+import { tomlDuplicateIn } from "../../config/toml.ts"
+import { failService, logService } from "../host/journal.ts"
+import { noteError } from "../programs/startup.ts"
 import { criDisabledKey } from "./connection.ts"
 import { criSockets } from "./cri.ts"
 import { handleRuntimeEvent, startRuntime } from "./service.ts"
@@ -9,7 +12,15 @@ import { newRuntime, type RuntimeState } from "./state.ts"
 export const containerd: Program<RuntimeState> = {
   name: "containerd",
   start(context, config) {
-    if (isCriDisabled(context)) {
+    const configuration = configurationOf(context)
+    const error = configurationError(configuration)
+    if (error !== undefined) {
+      logService(context, "containerd", "plain", error)
+      failService(context, error)
+      return newRuntime("containerd", {})
+    }
+    noteError(context, undefined)
+    if (isCriDisabledIn(configuration)) {
       context.disk.write(criDisabledKey, true)
       return newRuntime("containerd", {})
     }
@@ -19,9 +30,15 @@ export const containerd: Program<RuntimeState> = {
   handle: handleRuntimeEvent,
 }
 
-function isCriDisabled({ disk, firstRelease }: Context): boolean {
+export function configurationOf({ disk, firstRelease }: Context): string {
   const text = firstRelease ? undefined : disk.read(containerdConfigPath)
-  return typeof text === "string" && isCriDisabledIn(text)
+  return typeof text === "string" ? text : ""
+}
+
+/** Why containerd exits when it reads this configuration. */
+export function configurationError(configuration: string): string | undefined {
+  const duplicate = tomlDuplicateIn(configuration)
+  return duplicate && `containerd: failed to unmarshal TOML: ${duplicate}`
 }
 
 /** `disabled_plugins` is the only setting that is read. */
