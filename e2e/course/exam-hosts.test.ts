@@ -32,6 +32,10 @@ test("sudo cannot change the directory, because cd is no program", () => {
   expect(terminalAfter("ssh node-1").run("sudo cd /root")).toEqual({ code: 1, output })
 })
 
+test("sudo !! says that it is not simulated", () => {
+  expect(terminalAfter("ssh node-1", "ls").run("sudo !!").output).toContain("!!: not simulated")
+})
+
 describe.each(["client", "node-1", "control-plane"])("on %s", (host) => {
   test("the learner is an ordinary user with kubectl, until sudo -i", () => {
     const terminal = terminalAfter(`ssh ${host}`)

@@ -3,6 +3,7 @@ competencies: [A4.2]
 track: cluster
 minutes: 6
 alone: true
+host: control-plane
 variables:
   fault:
   - {file: kube-controller-manager, right: "controllers=", wrong: "controllers=-replicaset,"}

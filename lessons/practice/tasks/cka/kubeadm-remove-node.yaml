@@ -26,7 +26,10 @@ guard:
   say: "`<<app>>` has fewer than <<replicas>> ready Pods on other nodes."
 allow: [Node/<<node>>]
 checks:
+- text: The workloads have moved to other nodes, and the Node takes no new ones.
+  expect: "!exists('Node', '<<node>>') || node('<<node>>').unschedulable"
 - text: The Node is gone. Its Pods were shut down in order first, and run elsewhere.
+  points: 2
   # Only a kubelet that still works reports that it stops a container.
   expect: "!exists('Node', '<<node>>') && started.all(name, name in stopped)"
   test:
@@ -36,6 +39,7 @@ checks:
     within: 0s
     say: The Node was deleted while it still ran Pods.
 - text: The machine has no credentials or kubeadm configuration left.
+  points: 2
   expect: >-
     ['/etc/kubernetes/kubelet.conf', '/etc/kubernetes/pki/ca.crt', '/var/lib/kubelet/config.yaml', '/var/lib/kubelet/kubeadm-flags.env',
     '/var/lib/kubelet/instance-config.yaml', '/var/lib/kubelet/pki/kubelet-client-current.pem']

@@ -3,6 +3,7 @@ competencies: [A4.5, A4.1, A3.6]
 track: networking
 minutes: 7
 nodes: 1
+host: <<node>>
 variables:
   fault:
   - {right: 10.96.0.10, wrong: 10.96.0.53}

@@ -25,9 +25,13 @@ guard:
   say: The permissions of another user have changed.
 allow: [User/<<ns>>-contractor revoke]
 checks:
+- text: The user can no longer read the Secrets of the whole cluster.
+  expect: "!canAny('<<ns>>-contractor', 'get,list,watch', 'secrets', 'default')"
 - text: The user cannot get or list Secrets, and can still list Pods. The other users' permissions are unchanged.
+  points: 2
   expect: "!canAny('<<ns>>-contractor', 'get,list,watch', 'secrets', '*')"
 - text: The user has no other way to read a Secret.
+  points: 2
   cumulative: true
   test:
   - expect: "!canAny('<<ns>>-contractor', 'patch,deletecollection', 'secrets', '*')"

@@ -22,19 +22,25 @@ files:
             backend: {serviceName: <<app>>, servicePort: 80}
 text: The cluster refuses `~/<<ns>>/ingress.yaml`. Rewrite the file for the current API, without deprecated annotations, and apply it. Its path stands for itself and all paths below it.
 docs: [https://kubernetes.io/docs/reference/using-api/deprecation-guide/#ingress-v122, https://kubernetes.io/docs/concepts/services-networking/ingress/]
-guard:
-- expect: http('laptop', 'http://node-1<<path>>/7', '', '<<ns>>.example').body.contains('<<app>> ok')
-  say: A request for `<<ns>>.example<<path>>/7` does not reach the Service.
-- expect: >-
-    objects('Ingress', '', '<<ns>>').all(i, !has(i.spec.defaultBackend)
-    && i.spec.rules.all(r, r.host == '<<ns>>.example' && r.http.paths.all(p, p.path in ['<<path>>', '<<path>>/'])))
-  say: An Ingress also routes another host or path.
 checks:
+- text: The API server accepts the file.
+  test:
+  - {run: kubectl -n <<ns>> apply --dry-run=server -f ~/<<ns>>/ingress.yaml, say: The cluster still refuses the file.}
 - text: The Ingress routes that path and those below it, and no other.
+  points: 2
+  guard: &routed
+  - expect: http('laptop', 'http://node-1<<path>>/7', '', '<<ns>>.example').body.contains('<<app>> ok')
+    say: A request for `<<ns>>.example<<path>>/7` does not reach the Service.
+  - expect: >-
+      objects('Ingress', '', '<<ns>>').all(i, !has(i.spec.defaultBackend)
+      && i.spec.rules.all(r, r.host == '<<ns>>.example' && r.http.paths.all(p, p.path in ['<<path>>', '<<path>>/'])))
+    say: An Ingress also routes another host or path.
   expect: >-
     ['/', '<<path>>x'].all(path, http('laptop', 'http://node-1' + path, '', '<<ns>>.example').status == 404)
     && ['', '/' + <<workload>>.pods[0].name].all(rest, http('laptop', 'http://node-1<<path>>' + rest, '', '<<ns>>.example').body.contains('<<app>> ok'))
 - text: The file creates that Ingress, and names the class only in a field.
+  points: 2
+  guard: *routed
   test:
   - let: {applied: "get('Ingress', '<<app>>', '<<ns>>').spec"}
     run: kubectl -n <<ns>> delete ingress --all && kubectl -n <<ns>> apply -f ~/<<ns>>/ingress.yaml

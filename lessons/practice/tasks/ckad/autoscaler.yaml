@@ -17,15 +17,17 @@ let:
   metrics: "autoscaler.metrics.map(m, has(m.resource) ? m.resource : m.containerResource)"
   request: >-
     <<workload>>.pods[0].object.spec.?resources.?requests.?cpu.orValue(<<workload>>.pods[0].object.spec.containers[0].resources.?requests.?cpu.orValue('0'))
-guard:
-- expect: >-
-    objects('hpa', '', '<<ns>>').map(h, [h.spec.scaleTargetRef.kind, h.spec.scaleTargetRef.name]) == [['Deployment', '<<app>>']]
-  say: The namespace must have one autoscaler, for the Deployment `<<app>>`.
-- expect: autoscaler.minReplicas == <<range.min>> && autoscaler.maxReplicas == <<range.max>>
-  say: The autoscaler has another minimum or maximum.
 checks:
-- text: The Pods request 100m, and the autoscaler has only that target and scales up under load.
+- text: The Pods request 100m of CPU.
+  expect: <<workload>>.rolledOut && amount(request) == amount('100m')
+- text: The autoscaler has only that target and scales up under load.
   points: 2
+  guard: &scaled
+  - expect: >-
+      objects('hpa', '', '<<ns>>').map(h, [h.spec.scaleTargetRef.kind, h.spec.scaleTargetRef.name]) == [['Deployment', '<<app>>']]
+    say: The namespace must have one autoscaler, for the Deployment `<<app>>`.
+  - expect: autoscaler.minReplicas == <<range.min>> && autoscaler.maxReplicas == <<range.max>>
+    say: The autoscaler has another minimum or maximum.
   expect: >-
     <<workload>>.rolledOut && amount(request) == amount('100m') && metrics.all(m, m.name == 'cpu'
     && (m.target.averageUtilization == <<percent>> || amount(m.target.averageValue) == amount('<<percent>>m')))
@@ -40,6 +42,7 @@ checks:
   - when: "!has(<<workload>>.containers[0].resources.requests) && !has(<<workload>>.podSpec.resources)"
     say: The container has no CPU request, of which the target is a percentage.
 - text: It has the stabilization window, and scales down without load.
+  guard: *scaled
   expect: autoscaler.behavior.scaleDown.stabilizationWindowSeconds == <<window>>
   test:
   - run: kubectl -n <<ns>> delete deployments,jobs,pods -l 'app!=<<app>>' --now && kubectl -n <<ns>> scale deployment <<app>> --replicas=<<range.max>>

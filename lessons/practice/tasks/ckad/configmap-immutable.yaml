@@ -16,11 +16,15 @@ guard:
   say: The rollout has not finished.
 allow: [ConfigMap/settings deleted data:TIMEOUT, Deployment/<<app>> env:TIMEOUT]
 checks:
+- text: An immutable ConfigMap has the new value.
+  expect: objects('ConfigMap', '', '<<ns>>').exists(c, c.?immutable.orValue(false) && has(c.data) && c.data.exists(key, c.data[key] == '<<timeout>>'))
 - text: All Pods have the new value and the other setting.
+  points: 2
   guard:
   - expect: <<workload>>.pods.map(p, env(p.name, '<<ns>>')).all(e, e.TIMEOUT == '<<timeout>>' && e.REGION == '<<region>>')
     say: A Pod does not have the new `TIMEOUT`, or has lost `REGION`.
 - text: Their variables come from an immutable ConfigMap.
+  points: 2
   cumulative: true
   guard:
   - expect: >-

@@ -20,16 +20,20 @@ files:
           containers: [{name: main, image: "nginx:1.27", envFrom: [{configMapRef: {name: <<config>>}}]}]
 text: The Deployment of the kustomization in `~/<<ns>>` needs a ConfigMap. Make Kustomize generate it from the variables in `app.env`, so that editing that file and applying again replaces the Pods. Apply the kustomization.
 docs: [https://kubernetes.io/docs/tasks/manage-kubernetes-objects/kustomization/#configmapgenerator]
-guard:
-- expect: >-
-    'LOG_LEVEL' in env('app=<<app>>', '<<ns>>')
-  say: No Pod has the variable `LOG_LEVEL`.
-- expect: <<workload>>.rolledOut
-  say: The rollout has not finished.
-- expect: <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command))
-  say: The Deployment runs another image or command.
 checks:
+- text: The kustomization generates a ConfigMap with the variable.
+  test:
+  - run: "kubectl kustomize ~/<<ns>> | grep -q '^  LOG_LEVEL: '"
+    say: The kustomization builds no ConfigMap with the key `LOG_LEVEL`.
 - text: The kustomization is applied, and the Pod has the variable.
+  guard: &applied
+  - expect: >-
+      'LOG_LEVEL' in env('app=<<app>>', '<<ns>>')
+    say: No Pod has the variable `LOG_LEVEL`.
+  - expect: <<workload>>.rolledOut
+    say: The rollout has not finished.
+  - expect: <<workload>>.containers.all(c, sameImage(c.image, 'nginx:1.27') && !has(c.command))
+    say: The Deployment runs another image or command.
   test:
   - {run: kubectl -n <<ns>> diff -k ~/<<ns>>, say: The cluster differs from what the kustomization builds.}
   unless:
@@ -37,6 +41,7 @@ checks:
     say: The ConfigMap has the whole file under one key, as `files` stores it. `envs` makes a key of each variable.
 - text: An edit of `app.env` reaches the Pods with the next apply.
   points: 2
+  guard: *applied
   test:
   - run: printf 'LOG_LEVEL=trace\nADDED=later\n' > ~/<<ns>>/app.env && kubectl -n <<ns>> apply -k ~/<<ns>>
     expect: <<workload>>.pods.exists(p, p.ready && env(p.name, '<<ns>>').ADDED == 'later')

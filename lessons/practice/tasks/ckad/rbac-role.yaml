@@ -11,13 +11,21 @@ variables:
 setup: kubectl create serviceaccount <<app>>
 text: Allow the ServiceAccount `<<app>>` to <<grant.words>> in its own namespace. It must get no other permission, and no other account may gain any.
 docs: [https://kubernetes.io/docs/reference/access-authn-authz/rbac/]
-guard:
-- expect: can('system:serviceaccount:<<ns>>:<<app>>', '<<grant.first>>,<<grant.second>>', '<<grant.resource>>', '<<ns>>')
-  say: The account cannot <<grant.words>> in its namespace.
 allow: [ServiceAccount/<<ns>>/<<app>> grant:<<grant.first>>|<<grant.second>>:<<grant.resource>>:<<ns>>]
 checks:
+- text: A role allows these two verbs on that resource.
+  expect: >-
+    can('system:serviceaccount:<<ns>>:<<app>>', '<<grant.first>>,<<grant.second>>', '<<grant.resource>>', '<<ns>>')
+    || objects('Role', '', '<<ns>>').exists(r, r.?rules.orValue([]).exists(rule,
+    sets.equivalent(rule.verbs, ['<<grant.first>>', '<<grant.second>>']) && rule.resources == ['<<grant.resource>>'.split('.')[0]]))
 - text: The account can <<grant.words>>.
+  points: 2
+  guard: &granted
+  - expect: can('system:serviceaccount:<<ns>>:<<app>>', '<<grant.first>>,<<grant.second>>', '<<grant.resource>>', '<<ns>>')
+    say: The account cannot <<grant.words>> in its namespace.
 - text: It can do nothing else, nothing in other namespaces, and other accounts have gained nothing.
+  points: 2
+  guard: *granted
   test:
   - expect: permissions('system:serviceaccount:<<ns>>:<<app>>', '*').size() == 2
     within: 0s

@@ -13,12 +13,15 @@ docs: [https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/]
 let:
   app: statefulSet('<<app>>', '<<ns>>')
   claims: app.object.spec.volumeClaimTemplates.map(t, get('pvc', t.metadata.name + '-<<app>>-0', '<<ns>>').spec)
-guard:
-- expect: app.replicas == 2 && app.rolledOut && app.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
-  say: The StatefulSet does not have 2 ready replicas of `nginx:1.27`.
 allow: [StatefulSet/<<app>> serves]
 checks:
+- text: A headless Service has the name that the replicas' addresses need.
+  expect: get('Service', '<<app>>', '<<ns>>').spec.clusterIP == 'None'
 - text: Each replica has its own volume of that size and class, which outlives its Pod.
+  points: 2
+  guard: &ready
+  - expect: app.replicas == 2 && app.rolledOut && app.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
+    say: The StatefulSet does not have 2 ready replicas of `nginx:1.27`.
   expect: claims.exists(c, c.storageClassName == 'standard' && amount(c.resources.requests.storage) == amount('<<size>>'))
   test:
   - let: {server: "statefulSet('<<app>>', '<<ns>>').containers.filter(c, sameImage(c.image, 'nginx:1.27'))[0].name"}
@@ -30,6 +33,8 @@ checks:
     within: 90s
     say: A file in `<<path>>` is lost with its Pod, or is shared.
 - text: A new Pod reaches both replicas by name.
+  points: 2
+  guard: *ready
   test:
   - pod: {namespace: <<ns>>}
     expect: reaches('new', 'http://<<app>>-0.<<app>>') && reaches('new', 'http://<<app>>-1.<<app>>')

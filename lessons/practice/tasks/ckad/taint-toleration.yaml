@@ -17,7 +17,10 @@ guard:
   say: The node's taints have changed.
 allow: [Deployment/<<app>> pinned]
 checks:
+- text: The Deployment has that image and <<replicas>> replicas.
+  expect: app.replicas == <<replicas>> && app.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
 - text: The scheduler has placed <<replicas>> ready Pods on the node, which keeps its taints. They tolerate no other key.
+  points: 2
   guard:
   - expect: app.containers.exists(c, sameImage(c.image, 'nginx:1.27'))
     say: The Deployment is missing, or does not run `nginx:1.27`.
@@ -35,6 +38,7 @@ checks:
   - when: tolerations.size() < 2
     say: The node has two taints, and the Pods need a toleration for each.
 - text: They keep running, and run nowhere else.
+  points: 2
   cumulative: true
   test:
   - survives: Time

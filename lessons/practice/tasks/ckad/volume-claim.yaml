@@ -11,17 +11,20 @@ docs: [https://kubernetes.io/docs/concepts/storage/persistent-volumes/]
 let:
   claimSpec: get('pvc', '<<app>>-data', '<<ns>>').spec
   app: deployment('<<app>>', '<<ns>>')
-guard:
-- expect: get('pvc', '<<app>>-data', '<<ns>>').status.phase == 'Bound'
-  say: The claim `<<app>>-data` is missing or not bound.
 checks:
-- text: The claim has that size and access mode, and a volume that its class has provisioned.
+- text: The claim has that class, size and access mode.
+  guard:
+  - expect: exists('pvc', '<<app>>-data', '<<ns>>')
+    say: The claim `<<app>>-data` is missing.
   expect: >-
     claimSpec.storageClassName == 'standard' && claimSpec.accessModes == ['ReadWriteOnce']
     && amount(claimSpec.resources.requests.storage) == amount('<<size>>')
-    && has(get('pv', claimSpec.volumeName).spec.csi)
+    && (!has(claimSpec.volumeName) || has(get('pv', claimSpec.volumeName).spec.csi))
 - text: A file in `<<path>>` is on the claim, and outlives the Pod.
   points: 2
+  guard:
+  - expect: get('pvc', '<<app>>-data', '<<ns>>').status.phase == 'Bound'
+    say: The claim `<<app>>-data` is missing or not bound.
   expect: >-
     app.rolledOut && app.podSpec.volumes.exists(v, v.?persistentVolumeClaim.?claimName.orValue('') == '<<app>>-data'
     && app.containers[0].volumeMounts.exists(m, m.name == v.name && '<<path>>/'.startsWith(m.mountPath)))

@@ -52,8 +52,12 @@ guard:
 - expect: exists('Secret', 'recent', '<<ns>>')
   say: The Secret `recent` is lost.
 checks:
-- text: All Secrets are readable, and encrypted with the new key.
-  points: 1
+- text: All Secrets are readable.
+  test:
+  - run: kubectl get secrets -A && kubectl -n <<ns>> get secret <<app>>
+    say: The API server cannot read all Secrets.
+- text: They are encrypted with the new key, also after a restart.
+  points: 2
   test:
   - run: kubectl -n <<ns>> create secret generic orrery-new && kubectl get secrets -A && kubectl -n <<ns>> get secret <<app>>
     say: The API server cannot read and write all Secrets.

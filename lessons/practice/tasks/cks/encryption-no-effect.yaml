@@ -39,8 +39,17 @@ guard:
     .filter(key, key.name == 'key1').map(key, key.secret).distinct() == ['c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=']
   say: The configuration no longer has the existing key `key1`.
 checks:
+- text: A new Secret is encrypted with key1.
+  test:
+  - run: kubectl -n <<ns>> create secret generic orrery-new && kubectl get secrets -A
+    say: The API server cannot read and write all Secrets.
+  - node: control-plane
+    run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/<<ns>>/orrery-new
+    expect: output.contains('k8s:enc:aescbc:v1:key1:')
+    within: 0s
+    say: The API server does not encrypt new Secrets with key1.
 - text: Old and new Secrets are encrypted with key1, also after a restart.
-  points: 1
+  points: 2
   test:
   - run: kubectl -n <<ns>> create secret generic orrery-new && kubectl get secrets -A && kubectl -n <<ns>> get secret <<app>>
     say: The API server cannot read and write all Secrets.

@@ -37,8 +37,17 @@ docs: ["https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#rotati
 let:
   configuration: file('node/control-plane', '/etc/kubernetes/enc/enc.yaml').text
 checks:
+- text: A new Secret is encrypted with the new key.
+  test:
+  - run: kubectl -n <<ns>> create secret generic orrery-new && kubectl get secrets -A
+    say: The API server cannot read and write all Secrets.
+  - node: control-plane
+    run: cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get /registry/secrets/<<ns>>/orrery-new
+    expect: output.contains('k8s:enc:aescbc:v1:<<key>>:')
+    within: 0s
+    say: The API server does not encrypt new Secrets with <<key>>.
 - text: Every Secret is encrypted with the new key.
-  points: 1
+  points: 2
   test:
   - run: kubectl -n <<ns>> create secret generic orrery-new && kubectl get secrets -A && kubectl -n <<ns>> get secret <<app>>
     say: The API server cannot read and write all Secrets. It needs the old key until every Secret has been written with the new one.
@@ -47,6 +56,7 @@ checks:
     expect: output.split('/registry/secrets/').filter(entry, entry != '').all(entry, entry.split('\n')[1].startsWith('k8s:enc:aescbc:v1:<<key>>:'))
     say: Some Secrets in etcd are not encrypted with <<key>>. A Secret gets the first key in the list only when it is written again.
 - text: The leaked key is gone, and the Secrets survive a restart.
+  points: 2
   expect: "!configuration.contains('c2VjcmV0IGlzIHNlY3VyZSwgb3IgaXMgaXQ/IG5vLi4=')"
   test:
   - survives: Reboot

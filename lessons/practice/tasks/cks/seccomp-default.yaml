@@ -12,7 +12,14 @@ docs: [https://kubernetes.io/docs/tutorials/security/seccomp/#enable-the-use-of-
 unchanged: [Deployment/<<app>>]
 allow: [ConfigMap/kubelet-config data]
 checks:
+- text: A new container on the node runs under a profile that it does not name.
+  test:
+  - run: kubectl -n <<ns>> delete pods -l app=<<app>> && kubectl -n <<ns>> rollout status deployment <<app>> && kubectl -n <<ns>> exec deployment/<<app>> -- cat /proc/1/status
+    expect: output.matches('Seccomp:\\s2')
+    within: 0s
+    say: A new container is unconfined.
 - text: Every container runs under a profile that it does not name, and so do new ones after a reboot.
+  points: 2
   expect: <<workload>>.rolledOut && <<workload>>.ready == <<replicas>>
   test:
   - run: for pod in {{ <<workload>>.pods.map(p, p.name).join(' ') }}; do kubectl -n <<ns>> exec $pod -- grep Seccomp /proc/1/status; done
