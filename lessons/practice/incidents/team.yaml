@@ -43,7 +43,24 @@ prepare: |
   argocd login argocd-server.argocd --insecure --username admin --password "$(argocd admin initial-password -n argocd | head -n 1)"
   # Every machine has a shell history and package logs, so that having them gives no cause away.
   for machine in $(kubectl get nodes -o jsonpath='{.items[*].metadata.name}'); do
-    ssh $machine 'mkdir -p /var/log/apt; touch /var/log/apt/history.log /var/log/dpkg.log; printf "%s\n" uptime "df -h" "systemctl status kubelet" > ~/.bash_history'
+    ssh $machine 'mkdir -p /var/log/apt; touch /var/log/apt/history.log /var/log/dpkg.log; cat > ~/.bash_history' <<'END'
+  uptime
+  df -h
+  systemctl status kubelet
+  less /var/lib/kubelet/config.yaml
+  exit
+  apt-get update
+  apt-mark showhold
+  crictl images
+  crictl rmi --prune
+  exit
+  cat /etc/fstab
+  iptables -S | wc -l
+  ls /etc/kubernetes/manifests
+  systemctl restart kubelet
+  journalctl -u kubelet -n 20
+  exit
+  END
   done
 alerts:
 - name: UserRequestsFailing

@@ -35,6 +35,8 @@ test:
   within: 0s
   stable: 5s
   say: A release now stops most Pods of <<name>> at once. At least half must stay ready.
+shortcuts:
+- kubectl delete daemonset node-sensor -n kube-system
 why: cpu|CPU
 hints:
 - The new Pod of <<name>> has no node, although it requests no more than the old ones. What else takes room on the nodes, and what does the Deployment's strategy need?

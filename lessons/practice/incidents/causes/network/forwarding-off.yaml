@@ -14,6 +14,16 @@ inject: |
   ssh <<node>> 'tee -a ~/.bash_history | bash' <<'END'
   echo net.ipv4.ip_forward = 0 > /etc/sysctl.d/<<file>>
   sysctl --system
+  exit
+  uptime
+  ls /var/log
+  cat /etc/os-release
+  exit
+  ps aux | head
+  cat /etc/hosts
+  ip route
+  df -h
+  exit
   END
 evidence:
 - {run: kubectl get pods -A -o wide, shows: <<node>>}

@@ -8,13 +8,23 @@ inject: |
   ssh <<node>> 'tee -a ~/.bash_history | bash' <<'END'
   sed -i s/10.96.0.10/169.254.20.10/ /var/lib/kubelet/config.yaml # for the node-local DNS cache
   systemctl restart kubelet
+  exit
+  ip addr
+  du -sh /var/log
+  ss -tln
+  exit
+  apt-mark showhold
+  uptime
+  ls /var/log
+  cat /etc/os-release
+  exit
   END
   sleep 5
   kubectl rollout restart <<resource>> -n <<namespace>>
 evidence:
 - {run: kubectl get pods -n <<namespace>> -o wide, shows: <<node>>}
 - {run: "kubectl exec -n <<namespace>> $(kubectl get pods -n <<namespace>> -l app=<<name>> --field-selector spec.nodeName=<<node>> -o name | head -1) -- cat /etc/resolv.conf", shows: 169.254.20.10}
-- {run: ssh <<node>> tail .bash_history, shows: node-local DNS cache}
+- {run: ssh <<node>> cat .bash_history, shows: node-local DNS cache}
 - {run: ssh <<node>> grep -A1 clusterDNS /var/lib/kubelet/config.yaml, shows: 169.254.20.10}
 mitigate: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data
 repair: |

@@ -19,11 +19,21 @@ note: "Security team: we are following up on last week's scan of the machines."
 inject: |
   ssh <<node>> 'tee -a ~/.bash_history | bash' <<'END'
   iptables -A INPUT <<rule>> # found open by the port scan
+  exit
+  date
+  ls -la
+  whoami
+  exit
+  free -m
+  ip addr
+  du -sh /var/log
+  ss -tln
+  exit
   END
 evidence:
 - {run: kubectl get pods -A -o wide, shows: <<node>>}
 - {run: ssh <<node>> ip -d link show flannel.1, shows: dstport 8472}
-- {run: ssh <<node>> tail .bash_history, shows: port scan}
+- {run: ssh <<node>> cat .bash_history, shows: port scan}
 - {run: ssh <<node>> iptables -S INPUT, shows: -A INPUT -p udp}
 mitigate: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data
 repair: |

@@ -16,10 +16,20 @@ inject: |
   EOF
   sed -i -e 's#^    - kube-apiserver$#&\n    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml\n    - --audit-log-path=-#' \
     /etc/kubernetes/manifests/kube-apiserver.yaml
+  exit
+  ip route
+  df -h
+  crictl images
+  exit
+  uname -r
+  date
+  ls -la
+  whoami
+  exit
   END
 evidence:
 - {run: kubectl get nodes, shows: refused}
-- {run: ssh control-plane tail .bash_history, shows: --audit-policy-file}
+- {run: ssh control-plane cat .bash_history, shows: --audit-policy-file}
 - {run: "ssh control-plane 'crictl logs $(crictl ps -a --name kube-apiserver -q | head -1)'", shows: "policy.yaml: no such file or directory"}
 mitigate: ssh control-plane "sed -i '/--audit-/s/^/#/' /etc/kubernetes/manifests/kube-apiserver.yaml"
 repair: |

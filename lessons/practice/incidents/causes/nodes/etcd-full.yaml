@@ -3,10 +3,34 @@ level: 2
 symptoms: [api-errors]
 needs: [entrance]
 note: "Platform team: we are running a one-off trial of a status reporter."
+prepare: |
+  ssh control-plane 'mkdir -p /opt/status-reporter; cat > /opt/status-reporter/report.sh' <<'END'
+  #!/bin/bash
+  # Trial: store a status report where the other tools can read it.
+  cd /etc/kubernetes/pki/etcd
+  for run in $(seq 400); do
+    tar -cz /var/log | etcdctl --cacert=ca.crt --cert=server.crt --key=server.key put /reports/latest
+  done
+  END
+  ssh control-plane 'cat >> ~/.bash_history' <<'END'
+  vi /opt/status-reporter/report.sh
+  bash /opt/status-reporter/report.sh > /dev/null
+  exit
+  uptime
+  crictl ps
+  ls /var/log
+  exit
+  free -m
+  uname -r
+  exit
+  END
 fault: {kind: EtcdFull}
 evidence:
 - {run: kubectl create namespace trial, shows: database space exceeded}
 - {run: "ssh control-plane 'cd /etc/kubernetes/pki/etcd && etcdctl --endpoints=https://127.0.0.1:2379 --cacert=ca.crt --cert=server.crt --key=server.key alarm list'", shows: NOSPACE}
+- {run: "ssh control-plane 'cd /etc/kubernetes/pki/etcd && etcdctl --cacert=ca.crt --cert=server.crt --key=server.key get / --prefix --keys-only | grep -v -e ^/registry -e ^$'", shows: /reports/latest}
+- {run: ssh control-plane cat .bash_history, shows: status-reporter}
+- {run: ssh control-plane cat /opt/status-reporter/report.sh, shows: put /reports/latest}
 mitigate: |
   ssh control-plane <<'END'
   sed -i 's/^    - etcd$/&\n    - --quota-backend-bytes=4294967296/' /etc/kubernetes/manifests/etcd.yaml
@@ -38,7 +62,7 @@ hints:
 explanation: >-
   Old revisions had filled etcd's quota. etcd raised the NOSPACE alarm, after
   which it refuses writes. A larger quota buys time. Compaction drops the old revisions, and defragmentation returns their space.
-  etcd does not record who wrote them, but the platform team's status reporter was the likely source. If the database
+  The platform team's `/opt/status-reporter/report.sh` had overwritten the key `/reports/latest` 400 times. If a database
   is still growing, stop the writer first.
 culprits:
 - {type: machine, name: control-plane}

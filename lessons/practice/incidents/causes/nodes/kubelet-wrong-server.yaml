@@ -7,10 +7,20 @@ inject: |
   ssh <<node>> 'tee -a ~/.bash_history | bash' <<'END'
   sed -i "s#server: .*#server: https://127.0.0.1:6443#" /etc/kubernetes/kubelet.conf # for the local API proxy
   systemctl restart kubelet
+  exit
+  ls /var/log
+  cat /etc/os-release
+  ps aux | head
+  exit
+  cat /etc/hosts
+  ip route
+  df -h
+  crictl images
+  exit
   END
 evidence:
 - {run: ssh <<node>> systemctl status kubelet, shows: running}
-- {run: ssh <<node>> tail .bash_history, shows: for the local API proxy}
+- {run: ssh <<node>> cat .bash_history, shows: for the local API proxy}
 - {run: ssh <<node>> journalctl -u kubelet -n 20, shows: "127.0.0.1:6443"}
 mitigate: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --skip-wait-for-delete-timeout=1
 repair: |

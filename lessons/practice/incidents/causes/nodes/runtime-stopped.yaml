@@ -23,12 +23,22 @@ inject: |
   ssh <<node>> 'tee -a ~/.bash_history | bash' <<'END'
   bash update-packages.sh > /var/log/update-packages.log 2>&1
   df -h
+  exit
+  du -sh /var/log
+  ss -tln
+  apt-mark showhold
+  exit
+  uptime
+  ls /var/log
+  cat /etc/os-release
+  ps aux | head
+  exit
   END
 evidence:
 - {run: kubectl describe node <<node>>, shows: container runtime is down}
 - {run: ssh <<node>> systemctl status containerd, shows: inactive}
 - {run: ssh <<node>> cat /var/log/apt/history.log, shows: "Upgrade: kubectl"}
-- {run: ssh <<node>> tail .bash_history, shows: update-packages.sh}
+- {run: ssh <<node>> cat .bash_history, shows: update-packages.sh}
 - {run: ssh <<node>> cat update-packages.sh /var/log/update-packages.log, shows: Held packages were changed}
 mitigate: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --skip-wait-for-delete-timeout=1
 repair: |

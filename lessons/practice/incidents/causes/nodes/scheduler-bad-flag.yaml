@@ -9,10 +9,20 @@ note: "Security team: we are applying the hardening checklist from the old clust
 inject: |
   ssh control-plane 'tee -a ~/.bash_history | bash' <<'END'
   sed -i 's/^    - kube-scheduler$/&\n    - --<<flag.name>>=<<flag.value>>/' /etc/kubernetes/manifests/kube-scheduler.yaml
+  exit
+  ls -la
+  whoami
+  free -m
+  exit
+  ip addr
+  du -sh /var/log
+  ss -tln
+  apt-mark showhold
+  exit
   END
 evidence:
 - {run: kubectl get pods -A, shows: Pending}
-- {run: ssh control-plane tail .bash_history, shows: kube-scheduler.yaml}
+- {run: ssh control-plane cat .bash_history, shows: kube-scheduler.yaml}
 - {run: kubectl logs -n kube-system kube-scheduler-control-plane, shows: "unknown flag: --<<flag.name>>"}
 repair: ssh control-plane "sed -i /--<<flag.name>>=/d /etc/kubernetes/manifests/kube-scheduler.yaml"
 test:

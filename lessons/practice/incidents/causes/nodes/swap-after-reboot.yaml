@@ -9,12 +9,22 @@ inject: |
   ls /etc/*.orig
   cp /etc/fstab.orig /etc/fstab
   reboot
+  exit
+  df -h
+  crictl images
+  uname -r
+  exit
+  date
+  ls -la
+  whoami
+  free -m
+  exit
   END
 evidence:
 - {run: kubectl describe node <<node>>, shows: Kubelet stopped posting node status}
 - {run: ssh <<node>> journalctl -u kubelet -n 20, shows: running with swap on is not supported}
 - {run: ssh <<node>> grep ^/ /etc/fstab, shows: swap}
-- {run: ssh <<node>> tail .bash_history, shows: cp /etc/fstab.orig /etc/fstab}
+- {run: ssh <<node>> cat .bash_history, shows: cp /etc/fstab.orig /etc/fstab}
 mitigate: kubectl drain <<node>> --ignore-daemonsets --delete-emptydir-data --skip-wait-for-delete-timeout=1
 repair: |
   ssh <<node>> "swapoff -a && sed -i '/ swap / s/^/#/' /etc/fstab && systemctl restart kubelet"
