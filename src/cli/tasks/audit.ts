@@ -12,6 +12,7 @@ import { isIncomplete } from "../../machine/shell/index.ts"
 import { hasExamHosts } from "../../teaching/practice/editions.ts"
 import { BaseTerminal } from "../../world/cluster/base-terminal.ts"
 import { typedSolution } from "../../world/scenarios/typed-solution.ts"
+import { misspeltFields } from "./misspelt-fields.ts"
 
 type Problems = readonly string[]
 
@@ -28,6 +29,7 @@ export function auditTaskSet(set: TaskSet): Problems {
   const order = new Picker(code.seed, "tasks/order").shuffled(tasks)
   const only = tasks.length === 1 ? tasks[0] : undefined
   return [
+    ...misspeltFields(set),
     ...solutionProblems(start, code.edition, order),
     ...(only
       ? auditAnswers(start, code.edition, only)
