@@ -5,7 +5,7 @@ import { conditionOf, listAt, nameOf, numberAt, textAt, textsAt, valueAt } from 
 import type { Reason } from "../../why/contract.ts"
 import { rootCauses } from "../../why/not/causes.ts"
 import { reason, type DiagnosisContext, type Subject } from "../../why/not/diagnosis.ts"
-import { isLive, podsBehind } from "../../why/not/pods.ts"
+import { isLive, podsBehind, withoutSuperseded } from "../../why/not/pods.ts"
 import { refusalEvidence } from "../api/refusals.ts"
 import { endOf, type Gate, type Track } from "../contract.ts"
 import { alone, cardOf, describe, fact, fieldOf, leastAdvanced, unreached, words, wordsOf } from "../parts.ts"
@@ -37,7 +37,7 @@ function currentPods(subject: Subject, ctx: DiagnosisContext): readonly Pod[] {
   const pods = podsBehind(subject, ctx).filter(({ metadata }) => !metadata.deletionTimestamp)
   const live = pods.filter(isLive)
   const createdAt = ({ metadata }: Pod): string => metadata.creationTimestamp ?? ""
-  if (!subject.kind.kind.endsWith("Job")) return live
+  if (!subject.kind.kind.endsWith("Job")) return withoutSuperseded(live, ctx)
   const newest = pods.toSorted((a, b) => (createdAt(a) < createdAt(b) ? 1 : -1))
   // While a Job tries again, its last failure says more than the Pod that is starting.
   return [...live, ...newest.filter((pod) => !isLive(pod)).slice(0, 1)]

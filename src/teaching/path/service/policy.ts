@@ -41,6 +41,9 @@ function peerText(
   return [podSelector && `podSelector ${textOf(podSelector)}`, scope].filter(Boolean).join(" + ")
 }
 
+const isEveryPod = ({ ipBlock, namespaceSelector = {}, podSelector = {} }: INetworkPolicyPeer): boolean =>
+  !ipBlock && [namespaceSelector, podSelector].every((selector) => textOf(selector) === "{}")
+
 const portText = ({ port, protocol = "TCP" }: INetworkPolicyPort): string => [port, protocol].filter(Boolean).join("/")
 
 export function policyGate(verdict: PolicyVerdict, ctx: DiagnosisContext): Gate {
@@ -66,10 +69,15 @@ export function policyGate(verdict: PolicyVerdict, ctx: DiagnosisContext): Gate 
       return { policy, index, peers, ports, hasPeer: matchesPeers(peers), hasPort: matchesPorts(ports) }
     }),
   )
-  // The rule that comes closest was most likely meant for this connection.
-  const [rule] = rules.toSorted(
-    (a, b) => 2 * Number(b.hasPeer) + Number(b.hasPort) - 2 * Number(a.hasPeer) - Number(a.hasPort),
-  )
+  // The rule that comes closest was most likely meant for this connection. That a rule for DNS or for metrics lets in
+  // every peer says less than that another names the port.
+  const closeness = ({ peers, ports, hasPeer, hasPort }: (typeof rules)[number]): number => {
+    const namesPeer = peers.some((peer) => !isEveryPod(peer) && matchesPeers([peer]))
+    const namesPort = hasPort && ports.length > 0
+    const signs = [hasPeer && hasPort, namesPeer, namesPort, hasPeer, hasPort]
+    return signs.reduce((score, holds) => 2 * score + Number(holds), 0)
+  }
+  const [rule] = rules.toSorted((a, b) => closeness(b) - closeness(a))
   const policy = rule?.policy ?? objects[0]
   const about = {
     pod: name,

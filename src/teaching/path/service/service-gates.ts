@@ -14,6 +14,7 @@ import {
   serviceKey,
   targetPortOn,
   workloadNameOf,
+  withoutSuperseded,
   workloadsBehind,
   type Service,
   type ServicePort,
@@ -141,7 +142,9 @@ export function podsGate(service: Service, ctx: DiagnosisContext): Gate | undefi
   const owners =
     pods.length > 0 ? [] : workloadsBehind(ctx, service).flatMap((each) => subjectOf(keyOf(each), ctx) ?? [])
   const tracks = [
-    ...pods.slice(0, 5).map((pod) => podTrack(pod, ctx)),
+    ...withoutSuperseded(pods, ctx)
+      .slice(0, 5)
+      .map((pod) => podTrack(pod, ctx)),
     ...owners.flatMap((owner) => workloadTracks(owner, ctx)),
   ]
   const track = leadingTrack({ tracks })

@@ -18,6 +18,7 @@ import {
   serviceAt,
   serviceKey,
   servicesOf,
+  withoutSuperseded,
   workloadNameOf,
   type Service,
 } from "./pods.ts"
@@ -43,7 +44,7 @@ export function diagnose(key: string, snapshot: ClusterSnapshot): Findings {
   if (!subject) return noFindings
   const ctx = contextOf(snapshot)
   const own = ctx.blockersOf(key)
-  const ownPods = podsBehind(subject, ctx).filter(isLive).slice(0, podsMax)
+  const ownPods = withoutSuperseded(podsBehind(subject, ctx).filter(isLive), ctx).slice(0, podsMax)
   const { pods, services } = reachedFrom(
     ownPods,
     [...servicesOf(subject, ctx), ...servicesSelecting(ownPods, subject, ctx)],
@@ -104,7 +105,7 @@ function reachedFrom(
       const service = serviceAt(ctx, `services/${namespace}/${name}`)
       if (!service || services.has(serviceKey(service)) || services.size >= servicesMax) continue
       services.set(serviceKey(service), service)
-      pods.push(...selectedBy(ctx, service).filter(isLive).slice(0, podsMax))
+      pods.push(...withoutSuperseded(selectedBy(ctx, service).filter(isLive), ctx).slice(0, podsMax))
     }
   return { pods, services: [...services.values()] }
 }

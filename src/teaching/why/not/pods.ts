@@ -5,6 +5,7 @@ import { backendPortOf } from "../../../kubernetes/addons/ingress-nginx/backend-
 import type { Ingress } from "../../../kubernetes/addons/ingress-nginx/ingress.ts"
 import { isReady, type Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Served } from "../../../core/api/meta.ts"
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { fromMap, matches } from "../../../core/api/selectors.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { textAt } from "../../../core/base/json-path.ts"
@@ -80,6 +81,30 @@ export function podsBehind(subject: Subject, ctx: ClusterSnapshot): readonly Pod
   const owners = plural ? controlledBy(ctx, plural, subject) : [object]
   const owned = owners.flatMap((owner) => controlledBy(ctx, "pods", { object: owner, namespace }))
   return [...(owned as Pod[]), ...servicesOf(subject, ctx).flatMap((each) => selectedBy(ctx, each))]
+}
+
+export const revisionOf = (set: JsonObject): number =>
+  Number(textAt(set, "metadata", "annotations", "deployment.kubernetes.io/revision"))
+
+/**
+ * Leaves out the Pods that do not serve, if a later revision of their Deployment has a Pod in the list too. A rollout
+ * keeps such a Pod until its successor is ready, but its fault is that of a template that has been replaced.
+ */
+export function withoutSuperseded(pods: readonly Pod[], ctx: ClusterSnapshot): readonly Pod[] {
+  const controllerOf = (object: ApiObject | undefined): string | undefined =>
+    object?.metadata.ownerReferences?.find(({ controller }) => controller)?.name
+  const latest = new Map<string, number>()
+  const placed = pods.map((pod) => {
+    const set = ctx.object(`replicasets/${pod.metadata.namespace}/${controllerOf(pod)}`) as ApiObject | undefined
+    const deployment = controllerOf(set)
+    if (!set || deployment === undefined) return { pod, deployment: "", revision: 0 }
+    const revision = revisionOf(set)
+    latest.set(deployment, Math.max(revision, latest.get(deployment) ?? 0))
+    return { pod, deployment, revision }
+  })
+  return placed
+    .filter(({ pod, deployment, revision }) => isServing(pod) || revision >= (latest.get(deployment) ?? 0))
+    .map(({ pod }) => pod)
 }
 
 /** The Deployments and StatefulSets whose Pod template a Service selects. */

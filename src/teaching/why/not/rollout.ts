@@ -12,6 +12,7 @@ import {
   type Diagnosis,
   type Subject,
 } from "./diagnosis.ts"
+import { revisionOf } from "./pods.ts"
 
 /** A Deployment whose rollout is not complete. */
 export const rollout: Diagnosis = {
@@ -46,9 +47,6 @@ function isComplete(object: JsonObject): boolean {
     isAll("availableReplicas")
   )
 }
-
-const revisionOf = (set: JsonObject): number =>
-  Number(textAt(set, "metadata", "annotations", "deployment.kubernetes.io/revision"))
 
 /** The rollout's progress, what blocks its newest ReplicaSet, and why old Pods remain. */
 function progress(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {

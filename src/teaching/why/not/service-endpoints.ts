@@ -1,3 +1,4 @@
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { fromMap, matches, selectorText, type Labels } from "../../../core/api/selectors.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { conditionOf, listAt, nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
@@ -6,7 +7,7 @@ import type { Reason } from "../contract.ts"
 import { unready } from "./controlled-pods.ts"
 import { componentOutage } from "./components.ts"
 import { isDeleting, keyOf, reason, type DiagnosisContext, type Diagnosis, type Subject } from "./diagnosis.ts"
-import { workloadsBehind, type Service } from "./pods.ts"
+import { withoutSuperseded, workloadsBehind, type Service } from "./pods.ts"
 
 /** A Service whose selector matches no Pods, or whose Pods are not all ready endpoints. */
 export const serviceEndpoints: Diagnosis = {
@@ -34,7 +35,7 @@ export const serviceEndpoints: Diagnosis = {
       ]
     const live = pods.filter((pod) => !["Succeeded", "Failed"].includes(textAt(pod, "status", "phase")))
     if (live.length === 0) return [reason("not/all-ended", { name, count: pods.length }, key)]
-    return [...unready(live, ctx), ...unlisted(subject, live, ctx)]
+    return [...unready(withoutSuperseded(live as Pod[], ctx), ctx), ...unlisted(subject, live, ctx)]
   },
 }
 
