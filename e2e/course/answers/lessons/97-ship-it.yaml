@@ -4,6 +4,12 @@
     sleep 2; printf 'FROM busybox:1.37\nUSER 1000\nCMD echo Listening on port 3000 as user 1000; sleep 9999\n' > shop/Dockerfile
     docker build --push -t registry.internal/shop:1 shop; kubectl create deployment shop --image=registry.internal/shop:1
   says: still needs the server to answer on port 3000
+# Without the folder static
+- goal: running
+  wrong: |
+    sleep 2; printf 'FROM node:22-alpine\nWORKDIR /app\nCOPY package.json server.js ./\nRUN npm install\nUSER node\nCMD ["node", "server.js"]\n' > shop/Dockerfile
+    docker build --push -t registry.internal/shop:1 shop; kubectl create deployment shop --image=registry.internal/shop:1
+  says: needs the folder `static`
 # Helper first, user in the manifest
 - goal: running
   valid: |
