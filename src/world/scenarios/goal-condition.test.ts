@@ -1,124 +1,135 @@
-import { expect, test } from "vitest"
-import type { JsonObject } from "../../core/base/json.ts"
-import { shop } from "../../dev/testing/scenario-fixtures.ts"
-import { validScript } from "../../dev/testing/valid-script.ts"
-import { BatchRunner } from "../cluster/batch-runner.ts"
-import { defaultTopology } from "../cluster/topology.ts"
-import { findingOf } from "./findings/goal-finding.ts"
-import { readerOfKernel } from "../cluster/cluster-reader.ts"
-import type { RunnerState } from "./run-state.ts"
+// When a goal that reads traffic, or follows a fault, can be judged. Times are in seconds.
+import { describe, expect, test } from "vitest"
+import { seconds } from "../../core/base/time.ts"
+import { NoValue } from "../../core/cel/values.ts"
+import type { EvalContext } from "./conditions/eval-context.ts"
+import { trafficFunctions } from "./conditions/traffic.ts"
+import { awaitsRequests, expectsFirstRequest, standInsOf } from "./goal-condition.ts"
+import type { GoalState } from "./goals.ts"
+import { faultObservedAt, observedUntil } from "./observation.ts"
+import type { RunContext } from "./run-context.ts"
+import type { RunState, StepState } from "./run-state.ts"
+import type { Goal } from "./script/goal.ts"
+import type { Scenario } from "./script/scenario.ts"
 
-const runner = new BatchRunner(defaultTopology)
-const recent = "traffic('users', duration('3s'))"
-
-/** The mode and condition of a goal, and how it should end. */
-type Row = readonly [mode: string, expect: string, state: "passed" | "failed"]
-
-function expectGoals(rps: number, timeline: readonly JsonObject[], rows: readonly Row[]): readonly string[] {
-  const goals = rows.map(([mode, condition], i) => ({
-    name: `goal-${i}`,
-    mode,
-    expect: condition,
-    ...(mode !== "AtEnd" && { within: "12s" }),
-  }))
-  const traffic = [{ name: "users", to: "svc/web", rps }]
-  const script = validScript({ manifests: [{ name: "shop.yaml", text: shop }], traffic, timeline, goals })
-  const { scenarioRun, kernel } = runner.run(script, 1)
-  expect(scenarioRun.goals.map(({ mode, text, state }) => [mode, text, state])).toEqual(rows)
-  const { runState } = kernel.inspect("director")[0] as RunnerState
-  return goals.map(({ name }) => (runState && findingOf(runState, readerOfKernel(kernel), name)?.text) ?? "")
+function trafficWith(succeeded: number, failed: number, more: object = {}) {
+  const stats = { sent: 20, succeeded, failed, latencyAt: (permille: number) => (succeeded > 0 ? permille : undefined) }
+  const context = { traffic: (name: string) => (name === "users" ? stats : undefined), ...more } as EvalContext
+  return (name = "users") => trafficFunctions["traffic"]!.run(context, name)
 }
 
-test("while every request fails, a percentile is neither low nor high", () => {
-  const timeline = [{ name: "remove", at: "2s", do: { kubectl: "scale deployment/web --replicas=0" } }]
-  const [finding] = expectGoals(5, timeline, [
-    ["AtEnd", `${recent}.p99 < duration('200ms')`, "failed"],
-    ["AtEnd", `${recent}.p50 > duration('200ms')`, "failed"],
-    ["AtEnd", `${recent}.p99 >= duration('0s')`, "failed"],
-    ["AtEnd", `${recent}.p99.getMilliseconds() * 2 <= 400`, "failed"],
-    ["AtEnd", `[duration('1ms'), ${recent}.p99].max() < duration('200ms')`, "failed"],
-    ["AtEnd", `!(${recent}.p99 < duration('200ms')) && !has(${recent}.p50)`, "passed"],
-    ["AtEnd", "traffic('users').p99 < duration('200ms')", "passed"],
-    ["Always", `${recent}.p99 < duration('200ms')`, "failed"],
-    ["Never", `${recent}.p99 > duration('200ms')`, "failed"],
-  ])
-  expect(finding).toMatch(/^(\d+) of \1 recent requests to `web` failed.*no response time/)
-})
+describe("a stream", () => {
+  const judgedAs = (mode: string) => ({ standIns: standInsOf({ mode } as Goal) })
 
-test("a stream without requests meets no goal about its failures, success rate or latency", () => {
-  const [finding] = expectGoals(
-    1,
-    [{ name: "stop", at: "0s", do: { traffic: { name: "users", rps: 0 } } }],
+  test.each([
+    ["with responses has its own numbers", 3, 1, judgedAs("Never"), { failed: 1, success: 0.75, p50: 500, p99: 990 }],
+    ["without requests meets no goal", 0, 0, judgedAs("Always"), { failed: NaN, success: NaN, p99: NaN }],
     [
-      ["AtEnd", "traffic('users').failed == 0", "failed"],
-      ["AtEnd", "traffic('users').success > 0.9", "failed"],
-      ["Eventually", "traffic('users').success > 0.9", "failed"],
-      ["Always", "traffic('users').failed <= 3", "failed"],
-      ["Always", "traffic('users').p99 < duration('1s')", "failed"],
-      ["Never", "traffic('users').failed > 0", "failed"],
-      ["Never", "traffic('users').success < 0.9", "failed"],
-      ["AtEnd", "traffic('users').sent == 0", "passed"],
+      "without requests is at its worst for a Never goal",
+      0,
+      0,
+      judgedAs("Never"),
+      { failed: Infinity, success: 0, p99: seconds(86_400) },
     ],
+    ["without requests has not failed outside a goal", 0, 0, {}, { failed: 0, success: NaN }],
+    [
+      "with a small sample gets the benefit of the doubt",
+      0,
+      9,
+      { sampleSizeMin: 10 },
+      { failed: 9, success: 1, p99: 0 },
+    ],
+    ["with a full sample does not", 0, 10, { sampleSizeMin: 10 }, { failed: 10, success: 0, p99: NaN }],
+  ])("%s", (_, succeeded, failed, more, expected) =>
+    expect(trafficWith(succeeded, failed, more)()).toMatchObject(expected),
   )
-  expect(finding).toBe("No request to `web` has been answered.")
+
+  test("can leave out what was not measured, and has no value before it starts", () => {
+    expect(trafficWith(0, 0, { omitsUnmeasured: true })()).toEqual({ sent: 20, succeeded: 0, failed: 0 })
+    expect(trafficWith(1, 0)("other")).toBeInstanceOf(NoValue)
+  })
 })
 
-test("the wait for the first response neither violates a goal, nor counts as an outage that has ended", () => {
-  const timeline = [{ name: "remove", at: "5s", do: { kubectl: "scale deployment/web --replicas=0" } }]
-  expectGoals(1, timeline, [
-    ["Eventually", "traffic('users').success > 0.9", "failed"],
-    ["Always", "traffic('users').p99 < duration('1s')", "passed"],
-    ["Never", "traffic('users').p99 > duration('1s')", "passed"],
-  ])
-})
-
-test("a run does not end before the first request that an invariant needs", () => {
-  const goals = [
-    { name: "up", expect: "deployment('web').ready > 0" },
-    { name: "lossless", mode: "Always", expect: "traffic('users').failed == 0" },
-  ]
-  const traffic = [{ name: "users", to: "svc/web", rps: 1 }]
-  const script = validScript({ manifests: [{ name: "shop.yaml", text: shop }], traffic, goals })
-  expect(runner.run(script, 1).scenarioRun.goals.map(({ state }) => state)).toEqual(["passed", "passed"])
-})
-
-test("a goal without a deadline does not pass before its fault has had time for an effect", () => {
-  const timeline = [
-    { name: "crash", at: "2s", fault: { kind: "NodeCrash", target: { names: ["node-2"] }, duration: "90s" } },
-  ]
-  const goals = [
-    { name: "recovers", since: "crash", stable: "10s", expect: "node('node-2').ready == 'True'" },
-    { name: "unharmed", since: "crash", expect: "node('node-1').ready == 'True'" },
-  ]
-  const { startedAt = 0, goals: judged } = runner.run(validScript({ timeline, goals }), 1).scenarioRun
-  expect(judged.map(({ state }) => state)).toEqual(["passed", "passed"])
-  const [recovers = 0, unharmed = 0] = judged.map(({ decidedAt = 0 }) => (decidedAt - startedAt) / 1e6)
-  expect(recovers).toBeGreaterThan(102)
-  expect(Math.round(unharmed)).toBe(62)
-})
-
-const crash = { name: "crash", at: "2s", fault: { kind: "NodeCrash", target: { names: ["node-2"] }, duration: "5s" } }
-const unharmed = { name: "unharmed", mode: "Eventually", since: "crash", expect: "node('node-1').ready == 'True'" }
-
-/** The state of the goal `unharmed` at the end of a run, and the second in which it was decided. */
-function verdictOf(fields: JsonObject): readonly [state: string | undefined, second: number] {
-  const script = validScript({ timeline: [crash], goals: [unharmed], ...fields })
-  const { startedAt = 0, goals } = runner.run(script, 1).scenarioRun
-  return [goals[0]?.state, Math.round(((goals[0]?.decidedAt ?? 0) - startedAt) / 1e6)]
+function contextAt(now: number, answered: number, ...marks: number[]) {
+  const runState = {
+    startedAt: seconds(10),
+    marks: new Map(marks.map((at) => [at, seconds(at)])),
+    traffic: { users: { sent: 1, answered, failed: 0, latency: {} } },
+    trafficAtMark: {},
+  }
+  return {
+    context: { now: seconds(now) },
+    evalContext: { reader: { now: seconds(now) } },
+    runState,
+    scenario: {},
+  } as unknown as RunContext
 }
 
-test("a fault that repeats for ever delays a goal only by a minute from its first run", () => {
-  expect(verdictOf({ timeline: [{ ...crash, every: "20s" }] })).toEqual(["passed", 62])
-})
-
-test.each(["Passed", "Failed"])(
-  "a goal that still waits for its fault fails if the run is stopped as %s",
-  (verdict) => {
-    expect(verdictOf({ stopWhen: [{ when: "since('crash') >= duration('10s')", verdict }] })).toEqual(["failed", 12])
+test.each([
+  ["Always", false, 9, 59, true],
+  ["Always", false, 10, 59, false],
+  ["Always", false, 9, 60, false],
+  ["Always", true, 9, 59, false],
+  ["Never", true, 9, 59, true],
+  ["Never", false, 9, 59, false],
+  ["Eventually", false, 0, 59, true],
+  ["Eventually", false, 1, 59, false],
+  ["AtEnd", false, 0, 59, false],
+])(
+  "whether a goal of mode %s whose condition is %s, after %i requests and %i of 60 s, awaits more: %s",
+  (mode, holds, ended, now, expected) => {
+    // The condition is as desired exactly while the sample is too small.
+    const run = ({ sampleSizeMin = 0 }: EvalContext) => ({ value: ended < sampleSizeMin === (mode !== "Never") })
+    const goal = { mode, within: seconds(60), expect: { uses: new Set(["traffic"]), run } } as unknown as Goal
+    expect(awaitsRequests(contextAt(now, ended), goal, { openedAt: 0 } as GoalState, holds)).toBe(expected)
   },
 )
 
-test("the wait for a fault ends with an experiment", () => {
-  const readouts = [{ label: "Pods", value: "pods().size()" }]
-  expect(verdictOf({ experiment: { duration: "20s", readouts } })).toEqual(["passed", 20])
+test("a first request is expected for 30 s after the start, and after each mark", () => {
+  const contexts = [
+    contextAt(39, 0),
+    contextAt(40, 0),
+    contextAt(39, 1),
+    contextAt(79, 0, 50, 20),
+    contextAt(80, 0, 50),
+  ]
+  expect(contexts.map(expectsFirstRequest)).toEqual([true, false, false, true, false])
+})
+
+test.each([
+  [undefined, undefined, 70],
+  [310, undefined, 370],
+  [311, undefined, 70],
+  [310, 40, 100],
+])(
+  "a step at 10 s that recovers at %s s, and did at %s s, is observed until %i s",
+  (recoversAt, recoveredAt, until) => {
+    const step = {
+      at: seconds(10),
+      recoversAt: recoversAt && seconds(recoversAt),
+      recoveredAt: recoveredAt && seconds(recoveredAt),
+    }
+    expect(observedUntil(step as StepState)).toBe(seconds(until))
+  },
+)
+
+test("a fault has had its effect a minute after its first run, or when its experiment ends", () => {
+  const steps = [
+    { name: "fault", action: { type: "fault" } },
+    { name: "apply", action: { type: "apply" } },
+    { name: "later", action: { type: "fault" } },
+  ]
+  const runState = {
+    startedAt: seconds(5),
+    steps: new Map(["fault", "apply"].map((name) => [name, { at: seconds(50) }])),
+    repeats: new Map([["fault", { firstAt: seconds(20) }]]),
+  } as unknown as RunState
+  const observedAt = (since: string, duration?: number) =>
+    faultObservedAt(
+      runState,
+      { steps, experiment: duration && { duration: seconds(duration) } } as unknown as Scenario,
+      { since } as Goal,
+    )
+  expect([observedAt("fault"), observedAt("fault", 30), observedAt("fault", 300)]).toEqual([80, 35, 80].map(seconds))
+  expect([observedAt("apply"), observedAt("later")]).toEqual([undefined, undefined])
 })
