@@ -67,6 +67,7 @@ export const articleText = {
 export const introductionText = {
   title: "Orrery, a Kubernetes simulator in your browser",
   about: "Deploy an application, break its cluster and watch what Kubernetes does. There is nothing to install.",
+  start: "Open the simulator",
   needsScript: "The simulator needs JavaScript. You can read these pages without it:",
   lessons: "Lessons",
   lessonsHint: "what each lesson of the course teaches.",

@@ -6,9 +6,13 @@ export const lessonsIndexPath = "lessons/index.html"
 
 export const sitePreview: Preview = { description: text.about, image: defaultPreviewImage }
 
+const needsScript = `<p>${text.needsScript}</p>`
+const startLink = (root: Root): string => `<p class="try"><a class="run" href="${root}">${text.start}</a></p>`
+
+/** `/` has this only without JavaScript. `lessons/` always has it, and so also leads to the simulator. */
 export const introductionHtml = (root: Root): string => `<h1>${text.title}</h1>
 <p>${text.about}</p>
-<p>${text.needsScript}</p>
+${root === "./" ? needsScript : `${startLink(root)}<noscript>${needsScript}</noscript>`}
 <ul>
 <li data-section="course"><a href="${root}${lessonsIndexPath}#lessons">${text.lessons}</a>: ${text.lessonsHint}</li>
 <li data-section="answers"><a href="${root}answers/index.html">${text.answers}</a>: ${text.answersHint}</li>

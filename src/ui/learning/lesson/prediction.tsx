@@ -90,11 +90,12 @@ interface QuestionProps {
   readonly prediction: Predicted
   readonly values: Values
   readonly first: string
+  readonly isDisabled?: boolean
   readonly onGuess: (answer: string) => void
   readonly onSkip: (() => void) | undefined
 }
 
-export function Question({ about, lesson, prediction, values, first, onGuess, onSkip }: QuestionProps) {
+export function Question({ about, lesson, prediction, values, first, isDisabled, onGuess, onSkip }: QuestionProps) {
   const choices = shownChoices(lesson, prediction)
   const t = useText()
   const name = useId()
@@ -115,12 +116,13 @@ export function Question({ about, lesson, prediction, values, first, onGuess, on
           {choices.map(({ id, words }) => (
             <label
               key={id}
-              className="flex cursor-pointer items-start gap-2 rounded-card border border-line bg-canvas px-3 py-2 compact:py-1.5 hover:bg-hover has-checked:border-accent has-checked:bg-accent/8 has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent"
+              className="flex cursor-pointer items-start gap-2 rounded-card border border-line bg-canvas px-3 py-2 compact:py-1.5 hover:bg-hover has-disabled:pointer-events-none has-disabled:text-muted has-checked:border-accent has-checked:bg-accent/8 has-focus-visible:outline-2 has-focus-visible:outline-offset-1 has-focus-visible:outline-accent"
             >
               <input
                 type="radio"
                 name={name}
                 value={id}
+                disabled={isDisabled}
                 checked={answer === id}
                 onChange={() => setAnswer(id)}
                 className="mt-1 size-3.5 shrink-0 accent-accent outline-none"

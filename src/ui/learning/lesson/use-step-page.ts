@@ -1,29 +1,21 @@
 import { useEffect, useRef } from "react"
 import { hasFailed } from "../../../worker/protocol/browser.ts"
-import { urlOfTyped } from "../../../core/base/url.ts"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
-import { filledIn } from "../../../teaching/lessons/expressions.ts"
 import type { LessonState } from "../../../teaching/lessons/lesson-state.ts"
 import { closeBrowser, openPage, revealBrowser } from "../../tools/actions/open-page.ts"
 import { inHistory, useWorld, world } from "../../cluster/engine/world.ts"
 import { act } from "../../cluster/engine/connection.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
+import { stepPage } from "./step-page.ts"
 
 /**
  * Opens the page of the latest step with a `::browser` directive, once. A learner who returns to the lesson keeps the
  * page that they have open.
  */
-export function useStepPage({ steps }: Lesson, { open, values }: LessonState): void {
-  const index = steps.slice(0, open).findLastIndex((step) => step.browser)
-  const page = steps[index]?.browser
-  const known = new Map(Object.entries(values[index] ?? {}))
-  // The values in an address arrive shortly after its step has opened.
-  const isComplete = page?.url.every((part) => typeof part === "string" || known.has(part.value))
-  const url = page && isComplete ? urlOfTyped(filledIn(page.url, known)) : undefined
-  const autoRefresh = page?.autoRefresh
+export function useStepPage(lesson: Lesson, walk: LessonState): void {
+  const { index, url, autoRefresh, closes } = stepPage(lesson, walk)
   const hasMachines = useWorld(({ hosts }) => hosts.size > 0)
   const isReady = useCurrentCluster(({ until }) => until === undefined) && hasMachines
-  const closes = page?.url.length === 0
   useEffect(() => {
     if (closes && isReady) closeBrowser()
   }, [closes, isReady])

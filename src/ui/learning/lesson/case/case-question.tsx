@@ -1,10 +1,11 @@
 import { Check, X } from "lucide-react"
-import { useId, type ReactNode } from "react"
+import { useEffect, useId, useState, type ReactNode } from "react"
 import { approval, type Case, type Lesson, type Prediction } from "../../../../teaching/lessons/contract.ts"
 import { holdInView } from "../../../platform/scroll.ts"
 import { useText } from "../../../widgets/text.ts"
 import { Guess, Question } from "../prediction.tsx"
 import { Blocks, type Values } from "../words.tsx"
+import { evidenceOf } from "./simulate-case.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -24,6 +25,7 @@ export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children
   const choices = asked.question.choices.map((choice) =>
     asked.review && choice.id === approval ? { ...choice, words: [t("lesson>case>approve")] } : choice,
   )
+  const isSimulated = useIsSimulated(asked)
   const question = { ...asked.question, choices }
   return (
     <>
@@ -43,6 +45,7 @@ export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children
           prediction={question}
           values={noValues}
           first=""
+          isDisabled={!isSimulated}
           onGuess={onAnswer}
           onSkip={onSkip}
         />
@@ -52,6 +55,13 @@ export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children
       </div>
     </>
   )
+}
+
+/** Nobody should have to answer before the evidence is there, unless it cannot be produced. */
+function useIsSimulated(asked: Case): boolean {
+  const [simulated, setSimulated] = useState<Case>()
+  useEffect(() => void evidenceOf(asked).then(() => setSimulated(asked)), [asked])
+  return simulated === asked
 }
 
 /** Why the learner's choice is wrong, if it is, and why the correct one is right. */

@@ -22,6 +22,7 @@ import { lessonStore, stopDoing, type Doing } from "../lesson-store.ts"
 import { doStep } from "./do-step.ts"
 import { lessonRecordOf } from "./position.ts"
 import { canDoStep, solutionsAt } from "./solution.ts"
+import { restartStep } from "./step-actions.ts"
 
 setUpComponents()
 vi.useFakeTimers()
@@ -240,4 +241,20 @@ test.each<[Omit<Doing, "position">, object, RegExp, string | undefined]>([
   )
   expect(piecesOf(container)).toMatch(text)
   expect(screen.queryByRole("button")?.dataset["testid"]).toBe(button)
+})
+
+test("a restart opens the page of its own part again, but not that of an earlier part", () => {
+  const page = { type: "words", blocks: [], browser: { url: ["shop.example/cart"] } }
+  const actionsOfRestart = (lesson: Lesson, past: object) => {
+    const walk = { open: lesson.steps.length, past, guesses: {}, values: {} }
+    open(lesson, undefined, { walk, checkpoint: { at: 0, branch: 1 } })
+    engine.requests.length = 0
+    restartStep(lesson)
+    return engine.requests.flatMap((request) => (request.type === "act" ? [request.action] : []))
+  }
+  expect(actionsOfRestart(lessonOf(page, typing("a")), {})).toEqual([
+    { type: "browser/open", url: "http://shop.example/cart" },
+    { type: "browser/auto-refresh", on: false },
+  ])
+  expect(actionsOfRestart(lessonOf(page, typing("a"), typing("b")), { 1: "done" })).toEqual([])
 })

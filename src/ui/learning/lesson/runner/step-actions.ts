@@ -1,7 +1,7 @@
 // What the learner can do in a step.
 import { micros } from "../../../../core/base/time.ts"
 import { translateMessage } from "../../../../messages/format.ts"
-import { finishStep, guess, waiting } from "../../../../teaching/lessons/lesson-state.ts"
+import { finishStep, guess, waiting, type LessonState } from "../../../../teaching/lessons/lesson-state.ts"
 import { landingAt, ownMarks, restartMark } from "../../../../teaching/lessons/rewind.ts"
 import { currentScreen } from "../../../navigation/navigate.ts"
 import { lessonOn } from "../../../navigation/screen.ts"
@@ -12,7 +12,7 @@ import { resolvePath } from "../../../tools/editor/files/paths.ts"
 import { manifestTextKey, resetManifests } from "../../../tools/editor/kept-text.ts"
 import { objectTextKey } from "../../../tools/editor/objects/text-key.ts"
 import { codeOf, remotePathOf, targetOf } from "../../../../teaching/lessons/code-blocks.ts"
-import { fork, pace, runTo, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
+import { act, fork, pace, runTo, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
 import { countRestart, setWatched, stopDoing } from "../lesson-store.ts"
@@ -22,6 +22,8 @@ import { currentStep, goalsThatAre, isTimed, lessonRecordOf, isHere } from "./po
 import type { Attack, Lesson, Step } from "../../../../teaching/lessons/contract.ts"
 import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
 import type { SettingValues } from "../../../../worker/protocol/experiment.ts"
+import { stepPage } from "../step-page.ts"
+import { currentPart, partsOf } from "../../../../teaching/lessons/parts.ts"
 
 /** Submits the learner's prediction. */
 export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
@@ -92,11 +94,28 @@ export function restartStep(lesson: Lesson, { keepsTexts = false } = {}): void {
   resendAnswers(walk)
   const plays = step.type === "read" || (step.type === "check" && !isTimed(step))
   if (landing && landing.to > landing.from)
-    void until("false", micros(landing.to - landing.from)).then((reached) => reached && plays && pace(true, 1))
-  else pace(plays, 1)
+    void until("false", micros(landing.to - landing.from)).then((reached) => {
+      if (!reached) return
+      reopenPage(lesson, walk)
+      if (plays) pace(true, 1)
+    })
+  else {
+    reopenPage(lesson, walk)
+    pace(plays, 1)
+  }
   if (step.type === "check" && hints[step.goal]) setLessonRecord(lesson.id, { hints: { ...hints, [step.goal]: 0 } })
   if (!keepsTexts) resetEditors(step)
   countRestart()
+}
+
+/** The current part opened its page after the checkpoint, so the new branch still shows the page before it. */
+function reopenPage(lesson: Lesson, walk: LessonState): void {
+  const { index, url, autoRefresh = false, closes } = stepPage(lesson, walk)
+  const parts = partsOf(lesson)
+  const { text = [], tasks = [] } = parts[currentPart(parts, walk)] ?? {}
+  if (![...text, ...tasks].includes(index)) return
+  if (url !== undefined && !closes) act({ type: "browser/open", url })
+  act({ type: "browser/auto-refresh", on: autoRefresh })
 }
 
 function resetEditors(step: Step): void {
