@@ -10,9 +10,15 @@ import { serveTestSite } from "../support/web-server.ts"
 import { guides } from "./guides.ts"
 import { previews } from "./previews.ts"
 import { recordReadmeFigure } from "./readme-figure.ts"
-import { recordReadme } from "./readme.ts"
+import { drawPastedManifest, recordFirstLesson } from "./readme.ts"
 
-const subjects = { ...guides, ...previews, "readme/figure": recordReadmeFigure, "readme/sandbox": recordReadme }
+const subjects = {
+  ...guides,
+  ...previews,
+  "readme/lesson": recordFirstLesson,
+  "readme/manifest": drawPastedManifest,
+  "readme/figure": recordReadmeFigure,
+}
 
 const { values: options, positionals: names } = parseArgs({
   allowPositionals: true,

@@ -1,4 +1,4 @@
-// The README's first picture: the essay's first figure, with both of its values.
+// The README's figure: the essay's first figure, with both of its values.
 import { writeFileSync } from "node:fs"
 import { encodeGif, type Still } from "./gif.ts"
 import { newPage, type Setup } from "./pages.ts"

@@ -24,7 +24,6 @@ const onePane = "(width < 600px) and (height < 340px) and (not (pointer: coarse)
 
 /** Whether there is room for only one pane, so that even the task is a tab. */
 export const useIsOnePane = mediaHook(onePane)
-export const isOnePane = (): boolean => matchMedia(onePane).matches
 
 /** Whether there is room for three columns. */
 export const useIsWide = mediaHook("(width >= 1200px)")
