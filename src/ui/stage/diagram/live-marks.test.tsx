@@ -12,16 +12,21 @@ import type { Journey, Loss } from "../../../worker/protocol/visits.ts"
 import { connect } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
+import { chooseRequest, requestChoice } from "../../tools/actions/request-path.ts"
+import { RequestsView } from "../request-path/requests-view.tsx"
 import { SpanView } from "./canvas/span.tsx"
 import { usersOf } from "./fixtures/facts.ts"
 import type { Span } from "./layout/content.ts"
 import type { Layout } from "./layout/layout.ts"
+import { probePitch } from "./layout/typeset.ts"
 import { Panels } from "./panels/panels.tsx"
 import { TriedTracks } from "./panels/tried-tracks.tsx"
 import { Dots } from "./visits/dots.ts"
 import { LossMarks } from "./visits/loss-marks.tsx"
 
 setUpComponents()
+const engine = new FakeEngine()
+connect(engine.handle)
 beforeEach(() => world.setState(world.getInitialState()))
 
 const attributes = (selector: string, name: string) =>
@@ -79,6 +84,7 @@ describe("a span", () => {
     expect(textsAt("[data-no-export]").length > 0).toBe(isFailing)
     setRuns(2)
     expect(attributes("[data-no-export]", "style")).toEqual(["left: 0px;"])
+    expect(attributes("path", "transform")).toEqual([0.5, 1.5].map((place) => `translate(${place * probePitch} 6)`))
     expect(screen.getByTestId("probe").classList).toContain(isFailing ? "text-problem" : "text-ready")
   })
 
@@ -177,12 +183,15 @@ describe("a request's dot", () => {
   })
 
   test("goes with its Pod's card, and does not set out again with its outcome", () => {
-    const { dots, shown } = open()
+    const { dots, finish, shown } = open()
     dots.show(journey("waiting"), layout, 0)
     dots.show(journey("waiting", "b", 2), layout, 0)
     dots.reroute(layoutOf({ b: 300 }))
     for (const outcome of ["waiting", "lost"] as const) dots.show(journey(outcome), layout, 0)
     expect(shown()).toEqual(["pods/b undefined"])
+    finish()
+    dots.show(journey("served", "b", 2), layout, 0)
+    expect(shown()).toEqual(["pods/b served"])
   })
 
   test("is one of at most 90", () => {
@@ -251,8 +260,6 @@ test("the tracks of tried commands explain a gate only while it is chosen", asyn
 })
 
 describe("a lesson's panel", () => {
-  const engine = new FakeEngine()
-  connect(engine.handle)
   beforeEach(() => void vi.useFakeTimers())
   afterEach(() => void vi.useRealTimers())
 
@@ -285,6 +292,7 @@ describe("a lesson's panel", () => {
       "Access | Verb | May | get | yes | delete | no",
     ],
     [{}, { type: "text", rows: [["a"]], omitted: 1 }, "Access | and 1 more | a"],
+    [{}, { type: "tracks", tracks: [], rows: [["get", true]] }, "Access | get | yes"],
     [{}, table(), "Access | Nothing yet"],
     [{ empty: "No Roles" }, table(), "Access | No Roles"],
     [{}, { type: "error", message: "Forbidden" }, "Access | Forbidden"],
@@ -323,5 +331,33 @@ describe("a lesson's panel", () => {
     expect(await readsAfter({ now: seconds(0.7) })).toBe(0)
     expect(await readsAfter({ skipping: true, lines: [] })).toBe(0)
     expect(await readsAfter({ skipping: false })).toBe(1)
+  })
+})
+
+describe("the Requests view", () => {
+  const request = { id: "1", at: 1, title: "GET /", client: "curl", outcome: "failed", result: "refused", hops: [] }
+  const setLatest = (latest: object) =>
+    act(async () => world.setState({ requests: { type: "available", version: 1, latest } as never }))
+  async function open(choice: object) {
+    const gates = { tracks: [trackOf("get", "stopped")] }
+    engine.answer = ({ type }) => (type === "requests" ? { type, path: request, gates } : undefined)
+    await setLatest(request)
+    chooseRequest(choice)
+    await act(async () => void render(<RequestsView />))
+  }
+
+  test("shows the gates of a lost request, and keeps to that one", async () => {
+    await open({ lostAt: "web" })
+    expect([textsAt(".path-sentence"), textsAt("[data-testid=toggle-hops]")]).toEqual([["get has stopped."], []])
+    expect(requestChoice.getState().choice).toEqual({ id: "1", at: 1 })
+  })
+
+  test.each([
+    ["GET /", {}],
+    ["GET /other", { id: "1", at: 1 }],
+  ])("follows a failed request only if the same is sent again: %s", async (title, choice) => {
+    await open({ id: "1", at: 1 })
+    await setLatest({ title, at: 2 })
+    expect(requestChoice.getState().choice).toEqual(choice)
   })
 })

@@ -165,6 +165,20 @@ describe("a figure's chart", () => {
     expect([textsAt("[data-row] text"), headings()]).toEqual([["100%", "0"], ["CPU | Target: 50% | First"]])
   })
 
+  test.each([
+    [20, 10, [true, false]],
+    [5, 10, [true, false]],
+    [20, undefined, [false, false]],
+  ])("marks where an alert that fired at the value %i is beyond its threshold %s", (value, threshold, marked) => {
+    const points = [
+      [0, value],
+      [50, 10],
+    ] as const
+    show([{ type: "plot", key: "p", unit: "", lines: [{ label: "Errors", points, alert: { firedAt: 0, threshold } }] }])
+    expect(attributes("[data-row] path:has(title)", "class").map((name) => name !== "run-area")).toEqual(marked)
+    expect(attributes("[data-row] text", "x")).toEqual(["94", "94"])
+  })
+
   test("counts many Pods by state, with the ready ones at the bottom", () => {
     const lanes = Array.from({ length: 10 }, (_, i) => ({ spans: [span(0, 100, i < 5 ? "Error" : "Ready")] }))
     show([lanesRow("pods", lanes)])

@@ -411,8 +411,8 @@ describe("a whole scene", () => {
       podOn("a", { workload: "other" }),
     ],
   })
-  function show(more: Partial<ComponentProps<typeof SceneView>> = {}) {
-    setElementSize(700, 260)
+  function show(more: Partial<ComponentProps<typeof SceneView>> = {}, width = 700) {
+    setElementSize(width, 260)
     const playback = new Playback()
     render(
       <SceneView
@@ -446,6 +446,14 @@ describe("a whole scene", () => {
       ["Service | web | No endpoints", "Connection refused", "10 served · 10 failed"],
     )
     expect(all(".diagram-problem")).toEqual([screen.getByTestId("scene-entrance")])
+    expect(screen.getByTestId("scene-loss").style).toMatchObject({ left: "140px", width: "144px" })
+  })
+
+  test("on a phone has the reason for a loss under the Service", () => {
+    const playback = show({}, 340)
+    act(() => playback.seek(40))
+    const [[x = 0, y = 0, width = 0, height = 0] = []] = boxesAt("[data-testid=scene-entrance]")
+    expect(boxesAt("[data-testid=scene-loss]")[0]?.slice(0, 3)).toEqual([x - 14, y + height + 2, width + 22])
   })
 
   test("without requests has its workload, and only shapes for many Pods", () => {

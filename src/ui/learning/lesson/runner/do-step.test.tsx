@@ -19,6 +19,7 @@ import { sessionOf } from "../../../tools/terminal/sessions.ts"
 import { progressStore, setLessonRecord } from "../../course/progress.ts"
 import { DoingButton, DoingStatus, useDoing } from "../doing.tsx"
 import { lessonStore, stopDoing, type Doing } from "../lesson-store.ts"
+import { StepMenu } from "../step-menu.tsx"
 import { doStep } from "./do-step.ts"
 import { lessonRecordOf } from "./position.ts"
 import { canDoStep, solutionsAt } from "./solution.ts"
@@ -155,6 +156,22 @@ describe("doing a step", () => {
     expect(draft.getState().applied?.finished.line).toBe("kubectl apply -f -")
   })
 
+  test("leaves a running command its shell, and opens one on the solution's machine", async () => {
+    const lesson = lessonOf(task("a", [code("console", "make a"), code("console", "make b", { host: "node-1" })]))
+    open(lesson)
+    const { answer } = engine
+    engine.answer = () => undefined
+    sessionOf(terminalTabs.getState().tabs[0]!).enter("watch date")
+    engine.answer = answer
+    await play(lesson, 5_000)
+    const shells = terminalTabs.getState().tabs.map(({ type, number }) => `${type} ${number}`)
+    expect([commands(), shells]).toEqual([
+      ["make a", "make b"],
+      ["laptop 1", "laptop 2", "node 1", "page 1"],
+    ])
+    expect(engine.requests.findLast(({ type }) => type === "run")).toMatchObject({ host: "node-1" })
+  })
+
   test("chooses the menu item that the task names", async () => {
     const lesson = lessonOf(spotlight("node-2"), naming("Crash the machine"))
     open(lesson)
@@ -257,4 +274,18 @@ test("a restart opens the page of its own part again, but not that of an earlier
     { type: "browser/auto-refresh", on: false },
   ])
   expect(actionsOfRestart(lessonOf(page, typing("a"), typing("b")), { 1: "done" })).toEqual([])
+})
+
+test.each<[string, object[], boolean, string[]]>([
+  ["a task with a solution", [typing("a")], true, ["do-step", "leave-out"]],
+  ["a task without one", [task("a")], true, ["leave-out"]],
+  ["a run", [{ type: "run", blocks: [] }], true, []],
+  ["an earlier step", [typing("a")], false, []],
+])("the menu of %s offers to do it or skip it only where that is possible", (_, steps, isOpenTask, offered) => {
+  const lesson = lessonOf(...steps)
+  open(lesson)
+  const menu = { button: document.createElement("button"), close: () => undefined, onPrevious: undefined }
+  render(<StepMenu {...menu} lesson={lesson} record={lessonRecordOf(lesson)} isOpenTask={isOpenTask} />)
+  const items = screen.getAllByRole("menuitem").map(({ dataset }) => dataset["testid"]?.replace(/^action-/, ""))
+  expect(items).toEqual([...offered, "open-terminal", "open-editor", "restart-lesson", "report-step"])
 })

@@ -147,13 +147,17 @@ describe("the Cluster view", () => {
         count: "1/1",
       }),
     )
-    const { box, text } = draw(factsOf(graphOf([web, ...sets])))
+    const { at, box, text } = draw(factsOf(graphOf([web, ...sets])), {}, "spacious", 1_200)
     expect(sets.map(({ key }) => text(key))).toEqual([
       "",
       "ReplicaSet web-old [old · rev 1] [1] <ready> 1/1 <down>",
       "ReplicaSet web-new [new · rev 2] [2] <ready> 1/1 <up>",
     ])
     expect(box(sets[2]!.key)?.parent).toBe(`group:${web.key}`)
+    const [frame, owns, old] = [at(web.key), at(`owns:${web.key}`), at(sets[1]!.key)]
+    expect([owns.x - frame.x, old.x - owns.x - owns.width, old.y - owns.y, bottomOf(frame) - bottomOf(old)]).toEqual([
+      14, 6, 0, 8,
+    ])
   })
 
   test("marks a failed node, and says that nobody has noticed", () => {
@@ -204,6 +208,13 @@ describe("the way of requests", () => {
       { from: tunnel.id, to: first.key, state: "active" },
       { from: balancer.id, to: service.key, state: "inactive" },
     ])
+  })
+
+  test("has no second link from a load balancer that is in use", () => {
+    const { visits } = balanced(webGraph)
+    expect(allLinks(visits, { edges: [] }).flatMap(({ from, to }) => (from === balancer.id ? to : []))).toEqual(
+      ports.map(({ id }) => id),
+    )
   })
 
   test("has one card for a port on all nodes, if there is no band", () => {
@@ -422,6 +433,14 @@ describe("areas in place of nodes", () => {
     ]).toEqual([11, 28, 28, 11])
     expect([pod, at(second.key)]).toMatchObject([48, 456].map((x) => ({ x, y: pod.y, width: 400 })))
     expect(wires).toHaveLength(3)
+  })
+
+  test("keep room for one more Pod if that is asked for", () => {
+    const heightWith = (reserve: number) => {
+      const sheet = Object.assign(sheetOf({ show: ["pods"] }), { reserve })
+      return { area: clusterSubject(factsOf(webGraph)).draw(sheet).height, pod: sheet.rects.get(first.key)!.height }
+    }
+    expect(heightWith(1).area - heightWith(0).area).toBe(heightWith(0).pod + 8)
   })
 
   test("stand in the order in which they are called", () => {

@@ -3,6 +3,8 @@ import { en } from "../../../../messages/en.ts"
 import { initMessages, translateMessage as t } from "../../../../messages/format.ts"
 import type { NetworkFacts, Peer, Reach } from "../../../../worker/protocol/network.ts"
 import { displayOf } from "../direction.ts"
+import { densities } from "../layout/density.ts"
+import type { Rect } from "../rect.ts"
 import { layOut, type Layout } from "../layout/layout.ts"
 import type { Choice } from "./fans.ts"
 import { networkSubject } from "./layout.ts"
@@ -83,4 +85,51 @@ test.each([
   const subject = networkSubject({ ...facts, rows }, new Map(), { workload: "tools/debug", sides: ["outgoing"] })
   const { wires } = layOut(subject, undefined, { t, display: displayOf(), pane: { width: 500, height: 360 } })
   expect(wires.map(({ isBlockedAtStart }) => isBlockedAtStart)).toEqual([isAtSender, isAtSender])
+})
+
+test("a line from the same namespace enters at the side, and one from another from below", () => {
+  const { wires, rects } = layoutOf({})
+  const [api, web, debug] = peers.map(({ key }) => rects.get(key)!)
+  const sideOf = ({ x, y, width, height }: Rect) => ({ x: x + width, y: Math.round(y + height / 2) })
+  const middle = Math.round(api!.x + api!.width / 2)
+  expect(wires.map(({ points }) => points)).toEqual([
+    [sideOf(web!), { x: api!.x, y: api!.y + api!.height / 2 }],
+    [sideOf(debug!), { x: middle, y: sideOf(debug!).y }, { x: middle, y: api!.y + api!.height }],
+  ])
+  expect(wires.map(({ state, isBlocked }) => [state, isBlocked])).toEqual([
+    ["active", false],
+    ["broken", true],
+  ])
+  expect(wires[0]?.labelAt?.x).toBe((sideOf(web!).x + api!.x) / 2)
+  expect(wires[1]?.labelAt?.x).toBeGreaterThan(sideOf(debug!).x)
+})
+
+test("the subject's namespace spans both columns, and the others stand below its peers", () => {
+  const { rects, height, level } = layoutOf({})
+  const { margin, gap, padX } = densities[level]!
+  const [shop, tools, api, web] = ["namespace:shop", "namespace:tools", peers[0]!.key, peers[1]!.key].map((id) =>
+    rects.get(id)!,
+  )
+  expect([shop, tools]).toMatchObject([
+    { x: margin, y: margin, width: 500 - 2 * margin },
+    { x: margin, y: margin + shop!.height + gap, width: web!.width + 2 * padX },
+  ])
+  expect([web!.x, api!.x + api!.width, height]).toEqual([
+    margin + padX,
+    500 - margin - padX,
+    tools!.y + tools!.height + margin,
+  ])
+})
+
+test("a workload that is restricted both ways gets a second picture, whose cards say who connects to whom", () => {
+  const blocked: Reach = { verdict: "blocked", ports: "", isolatedBy }
+  const rows = peers.map((source) => ({ source, cells: peers.map(() => blocked) }))
+  const subject = networkSubject({ ...facts, rows }, new Map(), { workload: "shop/api" })
+  const { boxes } = layOut(subject, undefined, { t, display: displayOf(), pane: { width: 500, height: 800 } })
+  const described = (id: string) => boxes.find((box) => box.id === id)?.description
+  expect(["pods/shop/web", "outgoing:pods/shop/web"].map(described)).toEqual([
+    "From web to api: blocked.",
+    "From api to web: blocked.",
+  ])
+  expect(boxes.map(({ id }) => id).filter((id) => id.endsWith("isolation"))).toEqual(["isolation"])
 })
