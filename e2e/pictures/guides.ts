@@ -134,7 +134,7 @@ async function newLesson(setup: Setup): Promise<void> {
     .first()
     .waitFor()
   await clickInStep(page, "check")
-  await page.getByText("3 of 4 Pods are ready.").first().waitFor()
+  await page.getByText("but should be 4.").first().waitFor()
   await saveAndClose(page, "new-lesson")
 }
 
