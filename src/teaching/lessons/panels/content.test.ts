@@ -84,3 +84,19 @@ describe("in a lesson", () => {
     expect(read(panel, ids)).toMatchObject({ problems: [{ line, message: expect.stringContaining(message) }] })
   })
 })
+
+test("a panel's gates are evaluated only up to the first that stops", () => {
+  const gates = { A: "true", B: "''", C: "'No.'", D: "pod('absent').ready" }
+  expect(show({ gates })).toMatchObject({
+    rows: [
+      ["A", true],
+      ["B", ""],
+      ["C", "No."],
+      ["D", false],
+    ],
+  })
+  expect(show({ gates: { A: "true", B: "1 +" } })).toMatchObject({
+    type: "error",
+    message: expect.stringMatching(/^B: /),
+  })
+})
