@@ -155,3 +155,11 @@ test.each([
   const binding = object("RoleBinding", "a", `roleRef: {kind: Role, name: reader}, ${subjects}`)
   expect(idsOf(prepared(assumePermissions, [binding, ...others]))).toEqual(ids)
 })
+
+test("a Role of another namespace is named with it, and a ClusterRole without one", () => {
+  const binding = object("RoleBinding", "a", "roleRef: {kind: Role, name: reader}")
+  const textWith = (kind: string) =>
+    prepared(assumePermissions, [binding, inNamespace("b", object(kind, "reader"))]).assumptions[0]?.text
+  expect(textWith("Role")).toMatch(/^Role reader exists, .* only Role reader in namespace b\.$/)
+  expect(textWith("ClusterRole")).toMatch(/ only ClusterRole reader\.$/)
+})

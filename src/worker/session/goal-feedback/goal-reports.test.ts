@@ -19,6 +19,7 @@ import { describeFinding } from "./diagnose-goal.ts"
 import { enteredTexts, unlessBroken } from "./difference-search.ts"
 import { forecast } from "./forecast.ts"
 import { GoalFeedback } from "./goal-feedback.ts"
+import { resemblesSolution } from "./lesson-comparison.ts"
 import { Settling } from "./settling.ts"
 import { failedTestCopy, keepTestCopies } from "./test-copies.ts"
 
@@ -188,6 +189,49 @@ test("a right command that needs time is waited for, whether it is given or not"
   expect([(await ask({ given: [line] })).stage, (await ask()).stage]).toEqual(["settling", "settling"])
 })
 
+test.each([
+  [8, "checking"],
+  [60, "settled"],
+])(
+  "a Pod that will fail after %i s is judged only if waiting 20 s would change nothing: %s",
+  async (duration, stage) => {
+    const { ask, enter, cluster } = lessonWith("pod('a').phase == 'Succeeded'")
+    enter(`kubectl run a --image=busybox:1.37 --restart=Never -- sh -c 'sleep ${duration}; false'`, 6)
+    expect((await ask()).stage).toBe(stage)
+    cluster.run(seconds(9))
+    expect((await ask()).stage).toBe("settled")
+  },
+)
+
+test("a changed file is judged by a forecast's test, which is newer than the goal's own", async () => {
+  const steps = [
+    { run: "cat answer", say: "No answer." },
+    { expect: "output.trim() == '42'", within: "0s", say: "Wrong answer." },
+  ]
+  const { ask, enter, cluster } = playing({ goals: [{ name: "goal", test: steps }] })
+  cluster.run(seconds(100))
+  enter("echo 41 > answer", 1)
+  expect(await ask()).toMatchObject({ stage: "settled", why: "Wrong answer.", isOfTest: true })
+})
+
+test.each([
+  ["git init --reports", ["review/failed"]],
+  ["git status --reports", []],
+])("before an attempt, the error of `%s` is quoted only if it resembles the solution", async (line, causes) => {
+  const { ask, enter } = lessonWith(hasColor)
+  enter(line)
+  const question = { given: [], task: taskWith("git init reports") }
+  expect((await ask(question)).causes).toEqual([])
+  expect((await ask({ ...question, wantsComparison: true })).causes.map(({ say }) => say)).toEqual(causes)
+})
+
+test("a command that only reads is no version of the solution", () => {
+  const resembles = (line: string, solution: string) => resemblesSolution(actionOf(line), taskWith(solution))
+  expect(resembles("git init report", "git init reports")).toBe(true)
+  expect(resembles("kubectl get pod a", "kubectl get pod b")).toBe(false)
+  expect(resembles("ls", "git init reports")).toBe(false)
+})
+
 test("a failed test has a trial and a path, unless the policy hides them", async () => {
   const steps = [
     { run: "kubectl run spare --image=nginx:1.27", wait: "2s" },
@@ -216,6 +260,8 @@ test("a submitted task is compared with its solution only on request", async () 
   const first = await ask({ goal: "map-1" })
   expect(first).toMatchObject({ stage: "settled", canCompare: true, answer: expect.stringContaining("blue") })
   expect(first.text).not.toContain("blue")
+  const goals = cluster.scenarioRun?.goals.map((goal) => ({ ...goal, evidence: "preserve: a" }))
+  expect(await ask({ goal: "map-1" }, { run: { goals } })).not.toHaveProperty("canCompare")
   const { comparison } = await ask({ goal: "map-1", wantsComparison: true })
   expect(comparison).toMatchObject({
     mistake: { reason: { say: "solution/value" } },
