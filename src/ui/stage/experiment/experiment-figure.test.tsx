@@ -201,6 +201,14 @@ describe("a figure", () => {
     expect(screen.getByTestId("playhead").dataset["at"]).toBe("20.00")
   })
 
+  test("has the problems of a request that fails, and otherwise none", async () => {
+    const engine = await open()
+    expect(screen.queryByRole("alert")).toBeNull()
+    engine.answer = () => ({ type: "experiment/refused", problems: ["No link."], missingFiles: [] })
+    await press(t("experiment>open"))
+    expect(textsAt("figure [role=alert] code")).toEqual(["No link."])
+  })
+
   test("that is refused has its problems, and can be tried again", async () => {
     const engine = await open({}, experiment, { type: "experiment/refused", problems: ["No title."], missingFiles: [] })
     expect([textsAt("[role=alert] code"), screen.queryByRole("figure")]).toEqual([["No title."], null])

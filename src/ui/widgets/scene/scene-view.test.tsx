@@ -449,6 +449,12 @@ describe("a whole scene", () => {
     expect(screen.getByTestId("scene-loss").style).toMatchObject({ left: "140px", width: "144px" })
   })
 
+  test("finds no fault with an entrance that has no endpoints of its own", () => {
+    const playback = show({ scene: { ...scene, traffic: { ...traffic, entrance: { kind: "Ingress", name: "web" } } } })
+    act(() => playback.seek(40))
+    expect([piecesAt("scene-entrance"), all(".diagram-problem")]).toEqual([["Ingress | web"], []])
+  })
+
   test("on a phone has the reason for a loss under the Service", () => {
     const playback = show({}, 340)
     act(() => playback.seek(40))

@@ -172,6 +172,16 @@ describe("doing a step", () => {
     expect(engine.requests.findLast(({ type }) => type === "run")).toMatchObject({ host: "node-1" })
   })
 
+  test("waits until the task's fault has been set up", async () => {
+    const lesson = lessonOf({ type: "mark", id: "fault", blocks: [] }, typing("a"))
+    world.setState({ scenarioRun: { goals: [], marks: [{ name: "fault", at: 0, setUpAt: seconds(8) }] } as never })
+    open(lesson)
+    await play(lesson, 1_900)
+    expect([prompt(), commands()]).toEqual(["", []])
+    await vi.advanceTimersByTimeAsync(1_400)
+    expect(commands()).toEqual(["make a"])
+  })
+
   test("chooses the menu item that the task names", async () => {
     const lesson = lessonOf(spotlight("node-2"), naming("Crash the machine"))
     open(lesson)

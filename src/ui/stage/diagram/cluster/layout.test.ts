@@ -279,6 +279,11 @@ describe("the row of Services", () => {
     ])
   })
 
+  test("has one that a route leads to first", () => {
+    const links = [{ from: "ingresses/default/web", to: service.key, state: "active" as const }]
+    expect(rowOf([serviceOf("db"), serviceOf("web")], "spacious", { ...noFlow, links })[0]).toBe("Service web <ready>")
+  })
+
   test("names the kind once and drops details from the fourth Service on", () => {
     const others = ["a", "b", "c"].map((name) => serviceOf(name))
     expect(rowOf([service, ...others.slice(1)], "snug")[0]).toBe("Service web <ready> 2 endpoints | 80 → 80")

@@ -54,3 +54,9 @@ test("a request that a hidden Service refuses ends at the junction that stands f
   }
   expect(courseOf(scene, { source: "users", stops: [service] }, false)?.points.at(-1)).toEqual({ x: 150, y: 60 })
 })
+
+test("a request does not follow an arrow of control", () => {
+  const control: Wire = { ...wire(service, other, [150, 70], [0, 0]), purpose: "control" }
+  const scene = { rects, wires: [...wires, control], width: 400 }
+  expect(courseOf(scene, { source: "users", stops: [service, other] }, false)).toEqual(course(service, other))
+})
