@@ -6,8 +6,9 @@ import { Picker } from "../teaching/practice/picker.ts"
 /** Seconds on one worker, by the path of a test file. */
 export type Durations = Readonly<Record<string, number>>
 
-/** Every sample has these. They check the course and the manual, and open what earlier releases stored. */
+/** Every sample has these. They check the terminal, the course and the manual, and open what earlier releases stored. */
 export const alwaysSampled: readonly string[] = [
+  "e2e/cases/cases.test.ts",
   "e2e/compat/corpus/sampled-recordings.test.ts",
   "e2e/compat/editions.test.ts",
   "e2e/compat/files.test.ts",

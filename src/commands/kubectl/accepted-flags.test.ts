@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs"
 import { expect, test } from "vitest"
-import { acceptedFlagsOf } from "./accepted-flags.ts"
+import { acceptedFlagsOf, flagsNotSimulatedOf } from "./accepted-flags.ts"
 import { commands } from "./commands/index.ts"
 
 /** The output of the reference's `kubectl-flags` (e2e/reference). */
@@ -28,4 +28,13 @@ test.each(commands)("kubectl $name knows the flags of the real command, and no o
   const differing = [...known, ...real].filter((flag) => known.includes(flag) !== real.includes(flag))
   const advice = "Declare exactly the flags in real-flags.txt. List those that are not simulated in accepted-flags.ts"
   expect(differing, advice).toEqual(differences[command.name] ?? [])
+})
+
+test("no flag that a command declares is also listed as not simulated", () => {
+  const both = commands.flatMap((command) =>
+    flagsNotSimulatedOf(command)
+      .filter(({ name }) => command.flags.some((flag) => flag.name === name))
+      .map(({ name }) => `kubectl ${command.name} --${name}`),
+  )
+  expect(both, "Remove these from notSimulatedByCommand in accepted-flags.ts").toEqual([])
 })

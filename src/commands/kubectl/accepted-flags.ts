@@ -35,7 +35,7 @@ const notSimulatedByCommand: Readonly<Record<string, string>> = {
   run: "detach-keys filename,f kustomize,k recursive,R",
 }
 
-const flagsNotSimulatedOf = ({ name }: Signature): readonly Flag[] =>
+export const flagsNotSimulatedOf = ({ name }: Signature): readonly Flag[] =>
   notSimulated(...(notSimulatedByCommand[name]?.split(" ") ?? []))
 
 /** The `-o` of these commands has formats of its own. */

@@ -99,6 +99,52 @@ describe("a decision record", () => {
   })
 })
 
+describe("of two nodes that are otherwise alike, a Pod prefers", () => {
+  const onHost = { topologyKey: "kubernetes.io/hostname", labelSelector: { matchLabels: { app: "cache" } } }
+  const preferred = (term: object) => ({ preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 100, ...term }] })
+  const cacheOn = (nodeName: string): Pod => {
+    const pod = podOf("cache", "100m", { nodeName })
+    return { ...pod, metadata: { ...pod.metadata, labels: { app: "cache" } } }
+  }
+  const otherOn = (nodeName: string) => podOf("other", "100m", { nodeName })
+  const taints = [{ key: "old", effect: "PreferNoSchedule" }]
+  const isLiked = { matchExpressions: [{ key: "kubernetes.io/hostname", operator: "In", values: ["liked"] }] }
+  const spread = [{ ...onHost, maxSkew: 1, whenUnsatisfiable: "ScheduleAnyway" }]
+
+  test.each([
+    ["one without a PreferNoSchedule taint", {}, [], { taints }],
+    ["the emptier one", {}, [otherOn("other")], {}],
+    [
+      "the one that its node affinity names",
+      { affinity: { nodeAffinity: preferred({ preference: isLiked }) } },
+      [],
+      {},
+    ],
+    [
+      "the one with a Pod that it has affinity for",
+      { affinity: { podAffinity: preferred({ podAffinityTerm: onHost }) } },
+      [cacheOn("liked"), otherOn("other")],
+      {},
+    ],
+    [
+      "the one without a Pod that it has anti-affinity for",
+      { affinity: { podAntiAffinity: preferred({ podAffinityTerm: onHost }) } },
+      [cacheOn("other"), otherOn("liked")],
+      {},
+    ],
+    [
+      "the one that evens out its spread",
+      { topologySpreadConstraints: spread },
+      [cacheOn("other"), otherOn("liked")],
+      {},
+    ],
+  ])("%s", (_, podSpec, placed, otherSpec) => {
+    const nodes = [nodeOf("liked", "2"), nodeOf("other", "2", otherSpec)]
+    const { feasible, totals } = recordOf(clusterOf(nodes, placed), podOf("web", "100m", podSpec))
+    expect(totals[feasible.indexOf("liked")]).toBeGreaterThan(totals[feasible.indexOf("other")] ?? Infinity)
+  })
+})
+
 test("preemption evicts only the lower-priority Pod that violates the preemptor's anti-affinity", () => {
   const apart = {
     podAntiAffinity: {
