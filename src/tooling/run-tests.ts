@@ -22,7 +22,7 @@ const { all, sample, shard } = parseArgs({
 if (sample && (all || shard)) throw new Error("Use --sample without --all and --shard.")
 const tier = all || sample ? "slow" : "quick"
 
-const recentCommits = 20
+const recentCommits = 50
 
 /** The files with uncommitted changes, and then those of the recent commits. Empty outside a repository. */
 function changedFiles(): readonly string[] {

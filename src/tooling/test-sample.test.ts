@@ -46,8 +46,8 @@ describe("after a change", () => {
     expect(sampleAfter("src/near/quick/code.ts")).toEqual(sampleAfter())
   })
 
-  test("browser tests that are named after it get half of the budget, latest change first", () => {
-    const sample = sampleAfter("src/ui/share/panel.tsx", "e2e/quiz.spec.ts", "src/ui/exam.tsx", "src/near/code.ts")
+  test("changed tests, and then browser tests that are named after it, get half of the budget", () => {
+    const sample = sampleAfter("src/ui/share/panel.tsx", "src/ui/exam.tsx", "e2e/quiz.spec.ts", "src/near/code.ts")
     expect(sample).toEqual(["e2e/quiz.spec.ts", "e2e/share.spec.ts", ...near])
   })
 })

@@ -58,16 +58,16 @@ function testsBeside(path: string, tests: ReadonlyMap<string, readonly string[]>
   return tests.get(folder) ?? testsBeside(folder, tests)
 }
 
-/** `e2e/share.spec.ts` is named after `src/ui/learning/share/share-panel.tsx`, and after itself. */
+/** `e2e/share.spec.ts` is named after `src/ui/learning/share/share-panel.tsx`. */
 function isNamedAfter(test: string, path: string): boolean {
   const [subject] = basename(test).split(".")
-  return path === test || (path.startsWith("src/") && path.split(/[/.]/).some((name) => name === subject))
+  return path.split(/[/.]/).some((name) => name === subject)
 }
 
 /**
  * Chooses among `slowFiles`, which are those of `allFiles` that have slow tests. The unit tests beside a changed source
- * file always run. The tests of the whole product that are named after one get up to half of the budget. The seed fills
- * what is left.
+ * file always run. Changed tests, and then the tests of the whole product that are named after a source file, get up to
+ * half of the budget. The seed fills what is left.
  */
 export function sampleFiles(
   slowFiles: readonly string[],
@@ -87,10 +87,12 @@ export function sampleFiles(
 
   const shuffled = new Picker(seed, "test files").shuffled(slowFiles.toSorted())
   const wholeProduct = shuffled.filter((path) => path.startsWith("e2e/"))
-  const named = changed.flatMap((path) => wholeProduct.filter((test) => isNamedAfter(test, path)))
+  const edited = changed.filter((path) => slowFiles.includes(path))
+  const sources = changed.filter((path) => path.startsWith("src/") && !allFiles.includes(path))
+  const named = sources.flatMap((path) => wholeProduct.filter((test) => isNamedAfter(test, path)))
   const byFolder = Map.groupBy(allFiles, dirname)
-  const beside = new Set(changed.flatMap((path) => testsBeside(path, byFolder)))
-  fill(named, budgetSeconds / 2)
+  const beside = new Set(sources.flatMap((path) => testsBeside(path, byFolder)))
+  fill([...edited, ...named], budgetSeconds / 2)
   fill(
     shuffled.filter((path) => beside.has(path)),
     Infinity,

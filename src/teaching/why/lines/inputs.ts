@@ -7,7 +7,7 @@ import { isBrowserInput } from "../../../commands/browser/inputs.ts"
 import type { GatewayInput } from "../../../world/cluster/gateway.ts"
 import { isTrafficInput, type TrafficInput } from "../../../world/traffic/flows.ts"
 import type { Message } from "../message.ts"
-import { onlyReads } from "./reading-commands.ts"
+import { onlyReads } from "../../../core/base/reading-commands.ts"
 
 /** A line that only prepares the shell for the next one: `cd`, `export` or an assignment. */
 const preparation = /^(?:(?:cd|export) [^;&|]*|\w+=[^\s(]*)$/

@@ -155,7 +155,7 @@ export function Question({ about, lesson, prediction, values, first, isDisabled,
         </p>
       )}
       <TaskActions>
-        <Button type="submit" form={name} variant="primary" data-testid="guess">
+        <Button type="submit" form={name} variant="primary" disabled={isDisabled} data-testid="guess">
           {t("lesson>predict>commit")}
         </Button>
         {onSkip && (

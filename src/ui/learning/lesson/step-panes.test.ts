@@ -30,7 +30,7 @@ const idle: Work = { isTyping: false, isCommandEditing: false, isCommandRunning:
 
 function after(panes: Panes, change: LayoutChange, step: StepLayout, work: Partial<Work> = {}) {
   const layout = layoutOf(step, false)
-  return withLayout(panes, layout, keptChoices(panes, layout, change, { ...idle, ...work }))
+  return withLayout(panes, layout, keptChoices(panes, step, layout, change, { ...idle, ...work }))
 }
 const at = (step: StepLayout) => after(initialPanes("lesson"), "task", step)
 const shown = (panes: Panes) => ({ tabs: openTabs(panes), sheet: sheetOf(panes) })
@@ -104,6 +104,13 @@ test("a project's tools are behind those of its step", () => {
   const projectTools = ["editor", "terminal"] as const
   expect(openTabs(at({ ...writing, projectTools }))).toEqual(["editor", "terminal", "task-editor"])
   expect(openTabs(at({ ...typing, projectTools }))).toEqual(["editor", "terminal"])
+})
+
+test("in a project, the learner's choices last until a step needs the tool or the whole stage", () => {
+  const project = { ...typing, projectTools: ["editor", "terminal"] } as const
+  const rearranged = withoutPane(withoutPane(withTab(at(project), "objects"), "editor"), "dock")
+  expect(openTabs(after(rearranged, "task", project))).toEqual(["terminal", "objects"])
+  expect(openTabs(after(rearranged, "full-stage", watching))).toEqual([])
 })
 
 test("with one pane, a part begins with its text", () => {

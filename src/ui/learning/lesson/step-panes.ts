@@ -3,13 +3,15 @@ import type { Part } from "../../../teaching/lessons/parts.ts"
 import { openTabs, paneOf, sheetOf, type Choices, type Layout, type Panes, type Tab } from "../../view-state/panes.ts"
 import type { StepLayout } from "./step-layout.ts"
 
-/** With one pane, a part begins with its text, and the learner chooses when to leave it. */
-export function layoutOf(step: StepLayout, isOnePane: boolean): Layout {
-  const asked = [step.hasTerminal ? "terminal" : undefined, step.editor] as const
-  const own = asked.filter((tab) => tab !== undefined)
+const ownTabs = ({ hasTerminal, editor }: StepLayout): readonly Tab[] =>
+  [hasTerminal ? ("terminal" as const) : undefined, editor].filter((tab) => tab !== undefined)
+
+/** `beginsWithText` is for a window with one pane, where the learner chooses when to leave the text. */
+export function layoutOf(step: StepLayout, beginsWithText: boolean): Layout {
+  const own = ownTabs(step)
   return {
-    tabs: [...step.projectTools.filter((tab) => !own.some((each) => each === tab)), ...own],
-    sheet: isOnePane ? "lesson" : step.surface,
+    tabs: [...step.projectTools.filter((tab) => !own.includes(tab)), ...own],
+    sheet: beginsWithText ? "lesson" : step.surface,
     hasTimeline: step.hasTimeline,
   }
 }
@@ -53,7 +55,9 @@ export interface Work {
 }
 
 /** The choices that outlast a change of the layout. A tool that is in use stays open, whoever opened it. */
-export function keptChoices(panes: Panes, next: Layout, change: LayoutChange, work: Work): Choices {
+export function keptChoices(panes: Panes, step: StepLayout, next: Layout, change: LayoutChange, work: Work): Choices {
+  // A project is one piece of work, so there the choices last until a step needs the tool or the whole stage.
+  const isProject = step.projectTools.length > 0
   const isSamePart = change === "outcome" || change === "same-task"
   const isInUse = (tab: Tab): boolean => {
     if (tab === "editor" && work.isCommandEditing) return true
@@ -63,7 +67,8 @@ export function keptChoices(panes: Panes, next: Layout, change: LayoutChange, wo
     return tab === "browser"
   }
   const isStillChosen = (tab: Tab): boolean =>
-    panes.choices.opened.includes(tab) && (change === "same-task" || (change === "outcome" && paneOf(tab) !== "editor"))
+    panes.choices.opened.includes(tab) &&
+    (change === "same-task" || ((isSamePart || isProject) && paneOf(tab) !== "editor"))
   const opened = openTabs(panes).filter((tab) => isInUse(tab) || isStillChosen(tab))
 
   const sheet = sheetOf(panes)
@@ -73,8 +78,8 @@ export function keptChoices(panes: Panes, next: Layout, change: LayoutChange, wo
   const staysOnSheet = canStay && (isEditing || (change === "outcome" && next.sheet !== "diagram"))
   return {
     opened,
-    closed: [],
+    closed: isProject ? panes.choices.closed.filter((tab) => !ownTabs(step).includes(tab)) : [],
     sheet: staysOnSheet ? sheet : undefined,
-    hasTimeline: isSamePart && panes.choices.hasTimeline ? true : undefined,
+    hasTimeline: (isSamePart || isProject) && panes.choices.hasTimeline ? true : undefined,
   }
 }

@@ -1,7 +1,7 @@
-import { useEffect, useMemo, useRef } from "react"
+import { useEffect, useMemo, useRef, useState } from "react"
 import type { Lesson } from "../../../teaching/lessons/contract.ts"
 import type { Part } from "../../../teaching/lessons/parts.ts"
-import { useWorld } from "../../cluster/engine/world.ts"
+import { inHistory, useWorld } from "../../cluster/engine/world.ts"
 import { useIsOnePane } from "../../platform/use-compact.ts"
 import { forget } from "../../tools/coach/ask.ts"
 import { activeDraft, draft, leaveDraft } from "../../tools/editor/draft.ts"
@@ -26,8 +26,9 @@ export function useStepLayout(lesson: Lesson, part: Part, previous: Part | undef
   useEffect(() => {
     if (!hasStage) return
     const stage = { part, isFinished, isComparing }
-    const layout = layoutOf(step, isOnePane)
-    setLayout(layout, keptChoices(settings.getState(), layout, layoutChange(before.current, stage), currentWork()))
+    const layout = layoutOf(step, isOnePane && !isComparing)
+    const change = layoutChange(before.current, stage)
+    setLayout(layout, keptChoices(settings.getState(), step, layout, change, currentWork()))
     before.current = stage
   }, [step, part, isFinished, isComparing, isOnePane, hasStage])
   useEffect(() => {
@@ -41,7 +42,13 @@ export function useStepLayout(lesson: Lesson, part: Part, previous: Part | undef
 function useIsComparing({ steps }: Lesson, { tasks }: Part): boolean {
   const attack = tasks.map((index) => steps[index]).find((step) => step?.type === "attack")
   const id = attack?.compares && attack.id
-  return useWorld(({ scenarioRun }) => scenarioRun?.marks.some(({ name }) => name === id) ?? false)
+  const hasMark = useWorld(({ scenarioRun }) => scenarioRun?.marks.some(({ name }) => name === id) ?? false)
+  const isInPast = useWorld(inHistory)
+  // The mark is missing while the learner looks at a moment before it, which must not rearrange the stage.
+  const [startedId, setStartedId] = useState<string>()
+  if (hasMark && startedId !== id) setStartedId(id)
+  else if (!hasMark && !isInPast && startedId !== undefined) setStartedId(undefined)
+  return hasMark || (id !== undefined && startedId === id)
 }
 
 const currentWork = (): Work => ({

@@ -1,7 +1,7 @@
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import { seconds } from "../../../core/base/time.ts"
-import { onlyReads } from "../../../teaching/why/lines/reading-commands.ts"
+import { onlyReads } from "../../../core/base/reading-commands.ts"
 import type { EventLogLine } from "../../../worker/protocol/protocol.ts"
 import { onFrame } from "../../cluster/engine/connection.ts"
 import { linesUpToNow, useWorld, world } from "../../cluster/engine/world.ts"

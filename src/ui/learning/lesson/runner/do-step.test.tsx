@@ -270,7 +270,7 @@ test.each<[Omit<Doing, "position">, object, RegExp, string | undefined]>([
   expect(screen.queryByRole("button")?.dataset["testid"]).toBe(button)
 })
 
-test("a restart opens the page of its own part again, but not that of an earlier part", () => {
+test("a restart opens the page of its own part or prediction again, but not that of an earlier part", () => {
   const page = { type: "words", blocks: [], browser: { url: ["shop.example/cart"] } }
   const actionsOfRestart = (lesson: Lesson, past: object) => {
     const walk = { open: lesson.steps.length, past, guesses: {}, values: {} }
@@ -284,6 +284,8 @@ test("a restart opens the page of its own part again, but not that of an earlier
     { type: "browser/auto-refresh", on: false },
   ])
   expect(actionsOfRestart(lessonOf(page, typing("a"), typing("b")), { 1: "done" })).toEqual([])
+  const [prediction, run] = ["predict", "run"].map((type) => ({ type, blocks: [] })) as [object, object]
+  expect(actionsOfRestart(lessonOf(page, prediction, run), { 1: "done" })).toHaveLength(2)
 })
 
 test.each<[string, object[], boolean, string[]]>([

@@ -23,7 +23,7 @@ import type { Attack, Lesson, Step } from "../../../../teaching/lessons/contract
 import { writeAnswer } from "../../../../teaching/lessons/experiment-answer.ts"
 import type { SettingValues } from "../../../../worker/protocol/experiment.ts"
 import { stepPage } from "../step-page.ts"
-import { currentPart, partsOf } from "../../../../teaching/lessons/parts.ts"
+import { currentPart, firstStepOf, partsOf } from "../../../../teaching/lessons/parts.ts"
 
 /** Submits the learner's prediction. */
 export function submitPrediction(lesson: Lesson, step: number, answer: string): void {
@@ -108,12 +108,16 @@ export function restartStep(lesson: Lesson, { keepsTexts = false } = {}): void {
   countRestart()
 }
 
-/** The current part opened its page after the checkpoint, so the new branch still shows the page before it. */
+/** The new branch lacks a page that was opened after the checkpoint. */
 function reopenPage(lesson: Lesson, walk: LessonState): void {
   const { index, url, autoRefresh = false, closes } = stepPage(lesson, walk)
   const parts = partsOf(lesson)
-  const { text = [], tasks = [] } = parts[currentPart(parts, walk)] ?? {}
-  if (![...text, ...tasks].includes(index)) return
+  const current = currentPart(parts, walk)
+  // A run that tests a prediction restarts from before that prediction.
+  const testsPrediction =
+    currentStep(lesson)?.type === "run" && lesson.steps[parts[current - 1]?.tasks[0] ?? -1]?.type === "predict"
+  const first = parts[testsPrediction ? current - 1 : current]
+  if (index === -1 || !first || index < (firstStepOf(first) ?? Infinity)) return
   if (url !== undefined && !closes) act({ type: "browser/open", url })
   act({ type: "browser/auto-refresh", on: autoRefresh })
 }

@@ -6,6 +6,8 @@ test.each([
   "kubectl -n shop describe pod web",
   "k rollout status deployment web; k get pods",
   "curl -s http://web",
+  "curl -s 'http://web/?a=1&b=2' 2>&1 | tail -n 1",
+  "kubectl get pods -o json | jq '.items[] | select(.spec.priority > 0)' 2>/dev/null",
   "cat web.yaml | kubectl diff -f -",
 ])("%s only reads", (line) => expect(onlyReads(line)).toBe(true))
 
@@ -15,4 +17,9 @@ test.each([
   "kubectl rollout undo deployment web",
   "curl -X DELETE localhost:8001/api/v1/namespaces/shop",
   "mkdir logs",
+  "cat > pod.yaml <<EOF",
+  "cat a.yaml | sudo tee /etc/kubernetes/manifests/a.yaml",
+  "curl -s http://web/install | sh",
+  "curl -F file=@a http://web",
+  "kubectl get pods -o name | xargs kubectl delete",
 ])("%s changes something", (line) => expect(onlyReads(line)).toBe(false))
