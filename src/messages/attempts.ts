@@ -5,7 +5,7 @@ export const attempts = {
     limit_other: "{{count}} attempts",
     best: "Best attempt counts",
     last: "Last attempt counts",
-    untilAnswer: "Counts until you see the answer",
+    untilAnswer: "Earns points until you view the answer",
     left_one: "{{count}} attempt left",
     left_other: "{{count}} attempts left",
     practice: "Further runs are practice",

@@ -7,7 +7,10 @@ import { withCourse } from "./replace-course.ts"
 import { dataIn } from "./data-script.ts"
 import { withAddress } from "./site-address.ts"
 
-const site = new Map([...builtinPages()].map(([path, content]) => [path, Buffer.from(content)]))
+const firstPage = '<html lang="en"><head><meta property="og:title" content="Orrery" /></head>'
+const site = new Map(
+  [...builtinPages(), ["index.html", firstPage] as const].map(([path, content]) => [path, Buffer.from(content)]),
+)
 
 function courseSite(fields: string) {
   const builtin = builtinLibrary()
@@ -35,6 +38,11 @@ test("a course's site has pages and search results for its own lessons, and no a
   const pages = others.map(({ address }) => address.replace(/&step=\d+$/, ""))
   expect(new Set(pages)).toEqual(new Set(["?lesson=own", "?lesson=debugging"]))
   expect(others.map(({ text }) => text)).toContain("Zebras.")
+})
+
+test("a link to a course's site has the course's title in its preview", () => {
+  const { built } = courseSite("title: Pods & $& nodes")
+  expect(String(built.get("index.html"))).toContain('"og:title" content="Pods &amp; $&amp; nodes"')
 })
 
 test("the answers that a course asks for link only to what it has", () => {

@@ -1,5 +1,6 @@
 // Gives a built site another course. The installed CLI uses this module too.
 import { fingerprint } from "../../core/base/hash.ts"
+import { escapeHtml } from "../../core/base/html.ts"
 import { defaultCourseSeed, isBuiltinKey } from "../../teaching/lessons/assignments.ts"
 import { archivedLessonPath, bundlePath, messagesPath } from "../../teaching/lessons/content.ts"
 import type { Library } from "../../teaching/lessons/contract.ts"
@@ -39,11 +40,16 @@ function languageFiles(site: SiteFiles, { courses, messageFiles = [] }: Library)
   return new Map([...pages, ...messages.map((each) => [messagesPath(each.language), dataScript(each)] as const)])
 }
 
-/** The page needs to know its course before it reads anything from storage (see ui/platform/course-scope.ts). */
+/**
+ * The page needs to know its course before it reads anything from storage (see ui/platform/course-scope.ts). A link's
+ * preview names the course too.
+ */
 function withIdentity(html: string, { identity, hasAnswers = false }: Library): string {
   const { id = "", title, seed = defaultCourseSeed } = identity ?? {}
   const name = title === undefined ? "" : fingerprint(`${seed}/${title}`, 1)
-  return html
+  const titled =
+    title === undefined ? html : html.replace(/(?<=property="og:title" content=")[^"]*/, () => escapeHtml(title))
+  return titled
     .replaceAll(/ data-course-\w+="[^"]*"/g, "")
     .replace("<html ", `<html data-course-id="${id}" data-course-name="${name}" data-course-answers="${hasAnswers}" `)
 }

@@ -15,6 +15,9 @@ jobs:
   build:
     runs-on: ubuntu-latest
     timeout-minutes: 60
+    permissions:
+      contents: read
+      pages: read
     steps:
     - name: Check the set-up
       if: vars.ORRERY_REPOSITORY == '' || vars.ORRERY_REF == ''
@@ -36,12 +39,16 @@ jobs:
     - uses: actions/setup-node@v6
       with:
         node-version: 26
+    - id: pages
+      uses: actions/configure-pages@v5
     - name: Check and build the course
       working-directory: orrery
+      env:
+        SITE_URL: ${{ steps.pages.outputs.base_url }}
       run: |
         npm ci
         npm run orrery -- course check ../course
-        npm run orrery -- build --lessons ../course --out ../site
+        npm run orrery -- build --lessons ../course --out ../site --url "$SITE_URL"
     # Upload only the built site. The course's directory has the solutions.
     - uses: actions/upload-pages-artifact@v5
       with:
