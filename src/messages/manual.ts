@@ -69,6 +69,8 @@ export const introductionText = {
   about: "Deploy an application, break its cluster and watch what Kubernetes does. There is nothing to install.",
   start: "Open the simulator",
   needsScript: "The simulator needs JavaScript. You can read these pages without it:",
+  notFound: "Page not found",
+  notFoundAdvice: "There is no page at this address. Check its spelling, or choose a link at the top.",
   lessons: "Lessons",
   lessonsHint: "what each lesson of the course teaches.",
   answers: "Answers",

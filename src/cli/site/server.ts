@@ -3,10 +3,12 @@ import { extname } from "node:path"
 import { unescape } from "node:querystring"
 import { gzipSync } from "node:zlib"
 import { integrityOf, type SiteFiles } from "../../tooling/site/files.ts"
+import { notFoundPage } from "../../tooling/site/not-found.ts"
 
 const plainText = "text/plain; charset=utf-8"
+const htmlText = "text/html; charset=utf-8"
 const contentTypes: Readonly<Record<string, string>> = {
-  ".html": "text/html; charset=utf-8",
+  ".html": htmlText,
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",
   ".json": "application/json",
@@ -35,8 +37,18 @@ export function siteHandler(currentSite: () => SiteFiles): RequestListener {
     const path = pathOf(request)
     const content = currentSite().get(path)
     if (content) sendFile(request, response, path, content)
-    else response.writeHead(404, { "content-type": plainText, "cache-control": "no-cache" }).end("404 Not Found\n")
+    else sendNotFound(request, response, currentSite())
   }
+}
+
+/** A browser gets a page. Its links are relative, because a proxy may serve the site below a path. */
+function sendNotFound({ url = "/", headers }: IncomingMessage, response: ServerResponse, site: SiteFiles): void {
+  const isPage = headers.accept?.includes("text/html") === true
+  const depth = (url.split("?")[0] ?? "").split("/").length - 2
+  const root = depth > 0 ? (`${"../".repeat(depth - 1)}../` as const) : "./"
+  response
+    .writeHead(404, { "content-type": isPage ? htmlText : plainText, "cache-control": "no-cache" })
+    .end(isPage ? notFoundPage(site, root) : "404 Not Found\n")
 }
 
 /** The path in a site of the file that a request asks for. */

@@ -73,6 +73,13 @@ test("the server serves only the site, supports revalidation and reports a port 
   expect((await fetch(url, { headers: { "if-none-match": page.headers.get("etag") ?? "" } })).status).toBe(304)
   expect((await fetch(url, { method: "POST" })).status).toBe(405)
   for (const path of ["assets/", "%", "..%2fpackage.json"]) expect((await fetch(url + path)).status).toBe(404)
+  for (const [path, root] of [
+    ["nope", "./"],
+    ["a/b/nope.html?c/d", "../../"],
+  ]) {
+    const page = await fetch(url + path, { headers: { accept: "text/html" } })
+    expect([page.status, await page.text()]).toEqual([404, expect.stringContaining(`href="${root}manual/index.html"`)])
+  }
   const second = createSiteServer(() => release(1))
   await expect(listen(second, { ...options, port: Number(new URL(url).port) })).rejects.toThrow("already in use")
 })

@@ -56,6 +56,7 @@ test("the answers that a course asks for link only to what it has", () => {
 test("with its address, a site has a sitemap and absolute previews", () => {
   const built = withAddress(site, "https://example.com/a&b/")
   expect(String(built.get("sitemap.xml"))).toContain("<loc>https://example.com/a&amp;b/lessons/pods.html</loc>")
+  expect(String(built.get("404.html"))).toContain('href="https://example.com/a&amp;b/answers/index.html"')
   expect(String(built.get("answers/evicted.html"))).toContain(
     '"https://example.com/a&amp;b/previews/answers/evicted.jpg"',
   )

@@ -4,8 +4,8 @@ import { course } from "../../messages/course.ts"
 import { app } from "../../messages/page.ts"
 import { logoCircles, sections, type SectionName } from "../../messages/site.ts"
 
-/** The way from a page to the site's root. */
-export type Root = "./" | "../"
+/** The address of the site's root, as HTML. It is usually relative, such as `../`. */
+export type Root = `${string}/`
 
 const attributesOf = (values: object): string =>
   Object.entries(values)

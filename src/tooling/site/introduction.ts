@@ -7,7 +7,7 @@ export const lessonsIndexPath = "lessons/index.html"
 export const sitePreview: Preview = { description: text.about, image: defaultPreviewImage }
 
 const needsScript = `<p>${text.needsScript}</p>`
-const startLink = (root: Root): string => `<p class="try"><a class="run" href="${root}">${text.start}</a></p>`
+export const startLink = (root: Root): string => `<p class="try"><a class="run" href="${root}">${text.start}</a></p>`
 
 /** `/` has this only without JavaScript. `lessons/` always has it, and so also leads to the simulator. */
 export const introductionHtml = (root: Root): string => `<h1>${text.title}</h1>

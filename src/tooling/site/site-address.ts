@@ -1,11 +1,12 @@
 // What a site gains once its address is known. The installed CLI uses this module too.
 import { escapeHtml } from "../../core/base/html.ts"
 import { withFiles, type SiteFiles } from "./files.ts"
+import { notFoundPage } from "./not-found.ts"
 
 const isStaticPage = (path: string): boolean =>
   /^((answers|lessons|glossary|manual|rollout)\/[^/]+|embed)\.html$/.test(path)
 
-/** Adds a sitemap, and the absolute addresses that search engines and chats need. `address` ends with a slash. */
+/** Adds a sitemap, a 404 page, and the absolute addresses that search engines and chats need. `address` ends with a slash. */
 export function withAddress(site: SiteFiles, address: string): SiteFiles {
   const urlOf = (path: string): string => escapeHtml(address + encodeURI(path))
   const paths = [...site.keys()].filter(isStaticPage).toSorted()
@@ -24,5 +25,10 @@ export function withAddress(site: SiteFiles, address: string): SiteFiles {
 ${["", ...paths].map((path) => `<url><loc>${urlOf(path)}</loc></url>`).join("\n")}
 </urlset>
 `
-  return withFiles(site, new Map([...pages, ["sitemap.xml", Buffer.from(sitemap)]]))
+  // A static host shows this page at any depth, so its links must be absolute.
+  const notFound = notFoundPage(site, `${escapeHtml(address.slice(0, -1))}/`)
+  return withFiles(
+    site,
+    new Map([...pages, ["sitemap.xml", Buffer.from(sitemap)], ["404.html", Buffer.from(notFound)]]),
+  )
 }
