@@ -146,7 +146,7 @@ test("the embedding guide's example page reveals its next section when the exerc
     { scenario: exampleText("outage.yaml"), web },
   )
   const exercise = page.locator("#exercise")
-  await exercise.scrollIntoViewIfNeeded()
+  await exercise.getByRole("button").click()
   await exercise.locator("iframe.on").waitFor()
   await expect(page.locator("#next")).toBeHidden()
   await exercise.locator("iframe").contentFrame().getByTestId("decide").click()

@@ -73,7 +73,9 @@ describe("without JavaScript", () => {
 
   test("the first page and lessons/ say the same, and link to pages that exist", () => {
     expect(textOf(introductionIn("index.html"))).toContain("Kubernetes simulator")
-    expect(textOf(introductionIn("index.html"))).toBe(textOf(introductionIn("lessons/index.html")))
+    expect(textOf(introductionIn("lessons/index.html")).replace(/Open the simulator ?/, "")).toBe(
+      textOf(introductionIn("index.html")),
+    )
     for (const path of ["index.html", "lessons/index.html"])
       expect(linksIn(path, "ul")).toEqual([
         "Lessons lessons/index.html#lessons",

@@ -54,7 +54,7 @@ export interface Work {
   readonly usesScreenReader: boolean
 }
 
-/** The choices that outlast a change of the layout. A tool that is in use stays open, whoever opened it. */
+/** The choices that outlast a change of the layout. A tool that is in use stays open, even if a step opened it. */
 export function keptChoices(panes: Panes, step: StepLayout, next: Layout, change: LayoutChange, work: Work): Choices {
   // A project is one piece of work, so there the choices last until a step needs the tool or the whole stage.
   const isProject = step.projectTools.length > 0
