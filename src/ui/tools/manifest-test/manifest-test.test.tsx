@@ -7,11 +7,13 @@ import type { Finding, ListedAssumption, StartReport } from "../../../worker/pro
 import { startWorker } from "../../../worker/session/start-worker.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { navigate } from "../../navigation/navigate.ts"
-import { createDraft, DraftContext } from "../editor/draft.ts"
+import { handOverManifest, rememberPaste } from "../../platform/search/pasted-manifest.ts"
+import { createDraft, draft, DraftContext, editDraft } from "../editor/draft.ts"
 import { disruptionTest } from "./disruption-store.ts"
 import { marksOfFindings } from "./marks.ts"
 import { TestOffer } from "./test-offer.tsx"
 import { TestPage } from "./test-page.tsx"
+import { TestWindow } from "./test-window.tsx"
 
 vi.mock(import("../../../worker/session/start-worker.ts"), () => ({ startWorker: vi.fn() }))
 vi.mock(import("../../navigation/navigate.ts"), async (original) => ({
@@ -85,6 +87,34 @@ async function open(more?: Partial<StartReport>) {
   await write(manifest)
   if (more) report(more)
 }
+
+describe("the text", () => {
+  function reopen() {
+    cleanup()
+    render(<TestPage />)
+    return editor().value
+  }
+
+  test("of the page lasts for the tab, until a search hands over another", async () => {
+    await open()
+    expect(reopen()).toBe(manifest)
+    const pasted = manifest.replace("web", "api")
+    rememberPaste({ clipboardData: { getData: () => pasted } as never })
+    handOverManifest(pasted)
+    expect(reopen()).toBe(pasted)
+  })
+
+  test("of the window is that of the sandbox's editor", async () => {
+    const close = vi.fn()
+    editDraft(manifest, draft)
+    render(<TestWindow close={close} />)
+    expect(editor().value).toBe(manifest)
+    await write("kind: Pod")
+    expect(draft.getState().text).toBe("kind: Pod")
+    await press("Close")
+    expect(close).toHaveBeenCalledOnce()
+  })
+})
 
 describe("when a text is tested", () => {
   test("at once after a paste, but only once the worker has warmed up", async () => {
