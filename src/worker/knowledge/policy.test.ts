@@ -117,3 +117,10 @@ test.each([
 ])("a fast-forward stops %s", (_, run, fastUntil) => {
   expect(policy({ ...assigned, ...run }).fastUntil).toBe(fastUntil)
 })
+
+test("outside a lesson, advice looks at the cluster only in a run with goals that has neither points nor secrets", () => {
+  const unscored = { ...drill, pointsMax: 0, hasHiddenSteps: false }
+  const others = [{ pointsMax: 1 }, { hasHiddenSteps: true }, { goals: [] }].map((more) => ({ ...unscored, ...more }))
+  const advises = (run: object) => policy(run, { level: "Everything" }).can.getAdviceOnCluster
+  expect([unscored, { ...drill, isOfLesson: true }, ...others].map(advises)).toEqual([true, true, false, false, false])
+})
