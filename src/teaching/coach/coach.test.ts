@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { boot, type HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../../world/cluster/topology.ts"
+import { blame, observation, type Claim } from "../../world/scenarios/findings/claim.ts"
 import { advise } from "./coach.ts"
 import type { Advice, CoachQuestion, CommandReport, LessonReport, Snippet } from "./contract.ts"
 import { commandSituation, objectFacts } from "./facts.ts"
@@ -486,4 +487,123 @@ test("deleting a stray copy in another namespace gets no warning, unlike deletin
   const adviceAfter = (line: string) => JSON.stringify(coach(line, { cluster: cluster.fork(), lesson }) ?? "")
   expect(adviceAfter("kubectl delete service web")).toContain("You deleted")
   expect(adviceAfter("kubectl delete service web -n shop")).not.toContain("You deleted")
+})
+
+describe("what advice points at", () => {
+  const namespace = "metadata.namespace"
+  const api = { goal: { id: "a", condition: "deployment('api', 'shop').ready == 1" } }
+  const create = block("kubectl create deployment api --image=nginx:1.27")
+
+  test.for<readonly [string, Claim, Options?]>([
+    ["kubctl get pods", blame({ value: "kubctl", meant: "kubectl" })],
+    ["kubectl get deploy wbe", blame({ value: "wbe", meant: "web" })],
+    ["kubectl get pods -o wid", blame({ value: "wid", meant: "wide" })],
+    ["kubectl scale deploy web 2", blame({ meant: "--replicas" })],
+    ["kubectl get -f ./wbe.yaml", blame({ value: "./wbe.yaml", meant: "./web.yaml" })],
+    ["kubectl get -f addons/a.yaml", observation({ file: "addons/a.yaml", value: "addons/a.yaml" })],
+    ["kubectl get deploy till", blame({ field: namespace, value: "default" })],
+    ["kubectl get pods -l app=till", blame({ field: namespace, value: "default" })],
+    ["kubectl get pods -n shpo", observation({ value: "shpo" })],
+    ["kubectl get pods -l app=wbe", observation({ value: "app=wbe" })],
+    ["kubectl get cm settings", observation({ object: "settings", value: "settings" })],
+    ["kubectl get cm web", observation({ object: "web", value: "web" })],
+    ["kubectl label pod client run=a", observation({ meant: "--overwrite" })],
+    ["kubectl drain node-1 --force", observation({ meant: "--ignore-daemonsets" })],
+    ["helm install a demo/web", observation({ value: "demo", command: "helm repo add" })],
+    ["kubectl set resources deploy web --requests=cpu=500", blame({ field: "cpu", value: "500", meant: "500m" })],
+    [`kubectl patch deploy web -p '{"spec":{"replica":2}}'`, blame({ field: "spec.replica" })],
+    [`kubectl patch pod client -p '{"spec":{"restartPolicy":"Never"}}'`, observation({ field: "spec" })],
+    ["sed -i s/replicas:/replica:/ web.yaml; kubectl apply -f web.yaml", observation({ field: "spec.replica" })],
+    [
+      "kubectl config set-context --current --namespace=shpo",
+      blame({ field: "namespace", value: "shpo", meant: "shop" }),
+    ],
+    [
+      "kubectl run a --image=ngnix:1.27",
+      blame({ field: "image", value: "ngnix:1.27", meant: "nginx:1.27" }),
+      { phase: "settled" },
+    ],
+    [
+      "kubectl get cm a",
+      blame({ command: "kubectl apply" }),
+      { editor: { path: undefined, text: "kind: ConfigMap\nmetadata: {name: a}" } },
+    ],
+    ["kubectl get deployment api", blame({ object: "api" }), { lesson: { snippets: [create] } }],
+    [create.text, blame({ field: namespace, value: "default" }), { lesson: api }],
+    [
+      "kubectl create deployment apis --image=nginx -n shop",
+      blame({ field: "metadata.name", value: "apis", meant: "api" }),
+      { lesson: api },
+    ],
+    ["kubectl delete deploy web", blame({ object: "web" }), { lesson: { conditions: "exists('Deployment', 'web')" } }],
+    [
+      "kubectl cordon node-1",
+      blame({ value: "node-1", meant: "node-2" }),
+      { lesson: { snippets: [block("kubectl drain node-2")], goal: { id: "a", condition: "node('node-2').ready" } } },
+    ],
+    [
+      "systemctl stop kubelet; true",
+      blame({ value: "node-1", meant: "node-2" }),
+      { host: "node-1", lesson: { ...api, snippets: [block("systemctl stop kubelet", { host: "node-2" })] } },
+    ],
+    [
+      "kubectl rollout restart deployment web",
+      blame({ value: "web", meant: "api" }),
+      {
+        facts: { feedback: "" },
+        lesson: {
+          text: "Restart api.",
+          snippets: [block("kubectl rollout restart deployment api")],
+          goal: { id: "a", condition: "deployment('api').ready == 3" },
+        },
+      },
+    ],
+  ])("after %s", ([line, claim, options]) => expect(coach(line, options)?.claims).toEqual([claim]))
+
+  test("an object that is missing because of an earlier command", () => {
+    const [cluster, command] = [base.fork(), "kubectl delete deployment web"]
+    coach(command, { cluster })
+    expect(coach("kubectl get deploy web", { cluster })?.claims).toEqual([blame({ object: "web", command })])
+  })
+
+  test("a Pod whose change belongs in its Deployment", () => {
+    const name = base.fork().command("kubectl get pods -l app=web -o jsonpath='{.items[0].metadata.name}'").output
+    expect(coach(`kubectl patch pod ${name} -p '{"spec":{"restartPolicy":"Never"}}'`)).toMatchObject({
+      text: expect.stringContaining("Deployment `web` makes this Pod"),
+      claims: [blame({ object: name })],
+    })
+  })
+})
+
+test.for<readonly [string, string, Options?]>([
+  ["kubectl wait pod/client --for=delete", "waits for simulated time", { phase: "waiting" }],
+  [
+    `kubectl patch pod client -p '{"metadata":{"finalizers":["a.example/b"]}}'; kubectl delete pod client`,
+    "A finalizer can prevent that",
+    { phase: "waiting" },
+  ],
+  [
+    `kubectl patch deploy web -p '{"spec":{"strategy":{}}}'`,
+    "`null` removes the field",
+    { lesson: { goal: { id: "a", condition: "false" } }, facts: { feedback: "" } },
+  ],
+  [
+    "kubectl apply -f -",
+    "The field is now `defaultBackend`",
+    { stdin: "apiVersion: networking.k8s.io/v1\nkind: Ingress\nmetadata: {name: a}\nspec:\n  backend: {}\n" },
+  ],
+])("says why %s has not finished its work", ([line, sentence, options]) => {
+  expect(coach(line, options)?.text).toContain(sentence)
+})
+
+test("accepts the deletion of a copy in another namespace, and of what is in a namespace that must go", () => {
+  const snippets = [block("curl web", { place: "later" })]
+  const copied = base.fork()
+  copied.command("kubectl create deployment web --image=nginx -n shop")
+  expect(coach("kubectl delete deployment web -n shop", { cluster: copied, lesson: { snippets } })).toBeUndefined()
+  const conditions = "exists('Deployment', 'till', 'shop')"
+  const line = "kubectl delete deployment till -n shop"
+  const goal = { id: "a", condition: "!exists('Namespace', 'shop')" }
+  expect(coach(line, { lesson: { conditions } })?.fixes).toMatchObject([{ type: "undo" }])
+  expect(coach(line, { lesson: { conditions, goal } })).toBeUndefined()
 })
