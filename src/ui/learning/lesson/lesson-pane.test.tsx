@@ -18,17 +18,21 @@ import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
 import { sharing } from "../../cluster/sharing/sharing.ts"
 import { navigation } from "../../navigation/navigate.ts"
 import { setDirection } from "../../stage/diagram/direction.ts"
+import { typeInTerminal } from "../../tools/terminal/type-in.ts"
 import { diagramView } from "../../view-state/diagram-view.ts"
 import { openTabs } from "../../view-state/panes.ts"
 import { arrangePanes, settings, showTab } from "../../view-state/settings.ts"
 import { activities } from "../../view-state/terminal-activity.ts"
+import { library } from "../course/library.ts"
 import { notStarted, progressStore, setLessonRecord } from "../course/progress.ts"
 import { ClosingCase } from "./case/closing-case.tsx"
 import { LessonPane } from "./lesson-pane.tsx"
 import { lessonStore } from "./lesson-store.ts"
+import { Trial } from "./trial.tsx"
 import { useStepLayout } from "./use-step-layout.ts"
 
 vi.hoisted(() => vi.stubGlobal("matchMedia", () => Object.assign(new EventTarget(), { matches: false })))
+vi.mock(import("../../tools/terminal/type-in.ts"), () => ({ typeInTerminal: vi.fn() }))
 // These load a simulator of their own.
 vi.mock(import("./case/simulate-case.ts"), () => ({ evidenceOf: async () => undefined }))
 vi.mock(import("../practice/matching-incident.ts"), () => ({ incidentAbout: () => undefined }))
@@ -39,6 +43,8 @@ connect(engine.handle)
 
 beforeEach(() => {
   engine.requests.length = 0
+  engine.answer = () => undefined
+  library.setState(library.getInitialState())
   world.setState(world.getInitialState())
   progressStore.setState({ journeys: {} })
   lessonStore.setState(lessonStore.getInitialState())
@@ -148,6 +154,50 @@ describe("a task", () => {
   })
 })
 
+describe("a step's menu", () => {
+  const solved = (goal: string, more: object = {}) => task(goal, { hints: [[command("make")]], ...more })
+  const ofTask = "Undoes your changes in this step, and runs its solution."
+
+  test.each([
+    ["a task before another", [solved("a"), task("b")], false, `${ofTask} Counts as help.`, true],
+    ["the last task of a graded course", [solved("a")], true, `${ofTask} Counts as help, and earns no point.`, false],
+    [
+      "a checklist",
+      [solved("a", { title: "A" })],
+      false,
+      "Runs the solutions of the requirements that are left. Counts as help.",
+      false,
+    ],
+  ])("explains what doing or skipping %s means", async (_, steps, isGraded, hint, warns) => {
+    const syllabus = { weeks: [{ assignments: [{ kind: "drill" }] }] }
+    if (isGraded) library.setState({ catalog: { courses: [], drills: [], syllabus } as never })
+    await open(lessonOf(...steps))
+    await press("Skip, restart and more")
+    const item = await screen.findByRole("menuitem", { name: /^Do this step/ }, { timeout: 30_000 })
+    expect(piecesOf(item)).toBe(`Do this step for me | ${hint}`)
+    expect(screen.queryByText("Later steps may fail without this one.") !== null).toBe(warns)
+  })
+})
+
+test("a command is in the terminal as soon as its button is pressed", async () => {
+  await open(lessonOf(task("a", { blocks: [command("kubectl get pods")] })))
+  await act(() => vi.dynamicImportSettled())
+  act(() => screen.getByRole("button", { name: "Insert in terminal" }).click())
+  expect(typeInTerminal).toHaveBeenCalledExactlyOnceWith("kubectl get pods", false)
+})
+
+test.each([
+  [false, /^Running the test again/],
+  [true, /^The test passed in a copy of your cluster/],
+])("the figure of a passed test, once the engine has answered (%s), says %s", async (isAnswered, text) => {
+  engine.answer = () => (isAnswered ? { type: "diagnosed" } : undefined)
+  render(<Trial goal="a" />)
+  expect(engine.requests).toEqual([])
+  await press("Show how this was tested")
+  expect(engine.requests).toMatchObject([{ type: "diagnose", goal: "a", wantsTrial: true }])
+  expect(screen.getByRole("status").textContent).toMatch(text)
+})
+
 describe("a link to a step", () => {
   const nested = [
     paragraph("Do c."),
@@ -169,7 +219,7 @@ describe("a link to a step", () => {
     await open(lesson)
     expect(preview()?.textContent).toMatch(/^Step 3 of 3First read this\.Do c\..*get pods.*get nodes.*get svc/)
     expect(preview()?.textContent).not.toContain("The answer.")
-    expect(within(preview()!).queryAllByRole("button", { name: /run/i })).toEqual([])
+    expect(within(preview()!).queryAllByRole("button", { name: /^Insert/ })).toEqual([])
     await press("Go to Step 1 of 3")
     expect([preview(), actions()]).toEqual([null, ["Check", "Resume"]])
   })

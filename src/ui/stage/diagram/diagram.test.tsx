@@ -17,9 +17,10 @@ import { world, type World } from "../../cluster/engine/world.ts"
 import { emptyFrameAt } from "../../cluster/fixtures/empty-views.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
 import { navigation } from "../../navigation/navigate.ts"
-import { chooseRequest, requestChoice, showRequestList } from "../../tools/actions/request-path.ts"
+import { chooseRequest, requestChoice, showRequestList, showRequestPath } from "../../tools/actions/request-path.ts"
 import { diagramView } from "../../view-state/diagram-view.ts"
 import { arrangePanes, settings, showSheet } from "../../view-state/settings.ts"
+import { RequestsView } from "../request-path/requests-view.tsx"
 import { edgesOf, WireView } from "./canvas/wire-edge.tsx"
 import { Caption, CaptionStrip } from "./caption.tsx"
 import { trackCaptions } from "./captions.ts"
@@ -167,6 +168,80 @@ test.each([
   expect(paths()).toEqual(["services/default/web"])
   act(choose)
   expect(screen.queryByTestId("object-path")).toBeNull()
+})
+
+describe("a request's hops", () => {
+  const addresses = { source: "10.0.0.1:4000", destination: "10.0.0.2:80" }
+  const hops = ["send", "socket", "respond", "receive"].map((kind, i) => ({
+    kind,
+    place: { id: `place-${i}`, host: "node-1", kind: "pod", name: "web", address: "10.0.0.2" },
+    through: [],
+    before: addresses,
+    after: addresses,
+    about: {},
+    rules: [],
+    connection: 0,
+    isReply: i >= 2,
+    failed: false,
+  }))
+  const connections = [{ kind: "request", title: "GET /", server: "web", attempts: 1 }]
+  const path = { id: "1", title: "GET /", client: "curl", outcome: "succeeded", result: "200", connections, hops }
+  const position = () => screen.queryByText(/\d of 4$/)?.textContent.replace(/^\D*/, "")
+  const currentSection = () =>
+    [...document.querySelectorAll("nav button")].findIndex((each) => each.matches("[aria-current=step]"))
+
+  async function openRequest(gates: object | undefined) {
+    const { answer } = engine
+    onTestFinished(() => void (engine.answer = answer))
+    engine.answer = ({ type }) => (type === "requests" ? { type, path, gates } : undefined)
+    world.setState({ requests: { type: "available", version: 1 } as never })
+    showRequestPath({ id: "1" }, false)
+    await act(async () => render(<RequestsView />))
+  }
+
+  test("are one click behind its gates", async () => {
+    await openRequest(pathOf("gates"))
+    expect([paths(), position()]).toEqual([["gates"], undefined])
+    fireEvent.click(screen.getByTestId("toggle-hops"))
+    expect([paths(), position()]).toEqual([[], "1 of 4"])
+    fireEvent.click(screen.getByTestId("toggle-hops"))
+    expect(paths()).toEqual(["gates"])
+  })
+
+  test("show at once without gates, take the focus, and follow the keys within their bounds", async () => {
+    await openRequest(undefined)
+    const root = screen.getByTestId("request-path")
+    expect([document.activeElement, screen.queryByTestId("toggle-hops")]).toEqual([root, null])
+    const after = (key: string, altKey = false) => {
+      fireEvent.keyDown(root, { key, altKey })
+      return `${position()} in ${currentSection()}`
+    }
+    expect(["ArrowLeft", "ArrowRight", "End", "ArrowRight", "ArrowLeft", "Home"].map((key) => after(key))).toEqual([
+      "1 of 4 in 0",
+      "2 of 4 in 0",
+      "4 of 4 in 1",
+      "4 of 4 in 1",
+      "3 of 4 in 1",
+      "1 of 4 in 0",
+    ])
+    expect(after("ArrowRight", true)).toBe("1 of 4 in 0")
+  })
+
+  test("have buttons for each section and for the hop before and after", async () => {
+    await openRequest(undefined)
+    const [previous, next, list] = document.querySelectorAll("button[aria-disabled], button[aria-pressed]")
+    expect([previous?.ariaDisabled, next?.ariaDisabled]).toEqual(["true", "false"])
+    const after = (button: Element | null | undefined) => (fireEvent.click(button!), position())
+    expect([document.querySelector("nav button + button"), previous, next, next].map(after)).toEqual([
+      "3 of 4",
+      "2 of 4",
+      "3 of 4",
+      "4 of 4",
+    ])
+    expect([previous?.ariaDisabled, next?.ariaDisabled]).toEqual(["false", "true"])
+    fireEvent.click(list!)
+    expect(textsAt("ol > li")).toHaveLength(4)
+  })
 })
 
 describe("the Machine view", () => {

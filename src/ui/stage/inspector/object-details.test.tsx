@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-// Where a path is offered outside the diagram: in the inspector, in "Why?" and below the terminal.
+// Where a path is offered outside the diagram: in the inspector, in "Why?", below the terminal and in the Browser.
 import { act, render, screen } from "@testing-library/react"
 import { userEvent } from "@testing-library/user-event"
 import { beforeEach, describe, expect, test, vi } from "vitest"
@@ -10,6 +10,7 @@ import { connect } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { FakeEngine } from "../../cluster/fixtures/fake-engine.ts"
 import { requestChoice } from "../../tools/actions/request-path.ts"
+import { ErrorPage } from "../../tools/browser/error-page.tsx"
 import { PathOffer } from "../../tools/terminal/path-offer.tsx"
 import { WhyPanel } from "../../tools/why/why-panel.tsx"
 import { diagramView } from "../../view-state/diagram-view.ts"
@@ -87,6 +88,30 @@ describe("'Why?'", () => {
     answerWith({ state: "stopped", sentences: [said] }, { causes, chains: [], blockers: [], notes: [], checked: ["x"] })
     await act(async () => render(<WhyPanel asked={{ say: "why>title", question: { type, key } } as never} />))
     expect([hasPath(), textsAt("[data-testid=why-causes] li")]).toEqual([withPath, shown])
+  })
+})
+
+describe("the Browser's error page", () => {
+  const visit = { at: 7, url: "http://shop.example/cart", result: "refused" } as never
+  const offer = () => screen.queryByRole("button", { name: "Show path" })
+
+  test("opens the path of its visit", async () => {
+    world.setState({ requests: { type: "available" } as never })
+    render(<ErrorPage visit={visit} error="refused" />)
+    await userEvent.click(offer()!)
+    expect(requestChoice.getState().choice).toEqual({ at: 7, text: "/cart" })
+  })
+
+  test.each([
+    ["unresolved", "available", true],
+    ["expired", "available", true],
+    ["refused", "hidden", true],
+    ["refused", "available", false],
+  ] as const)("offers no path for the error %s, with %s requests and their gates: %s", (error, type, seesGates) => {
+    world.setState({ requests: { type } as never })
+    if (!seesGates) forbid("seeGates")
+    render(<ErrorPage visit={visit} error={error} />)
+    expect(offer()).toBeNull()
   })
 })
 
