@@ -76,7 +76,8 @@ describe("in a cluster @long", () => {
     cluster.command(`kubectl rollout restart ${argumentsFor(incident.incident.target)}`)
     expect(cluster.runUntil(() => latestTest()?.unprompted === 1, minutes(10), seconds(5))).toBe(true)
     const repeatedAt = latestTest()?.at
-    cluster.run(minutes(3))
+    // After a change, a test of this length is otherwise repeated within 90 seconds.
+    cluster.run(minutes(2))
     expect(latestTest()).toMatchObject({ at: repeatedAt, hasChanged: true })
     cluster.command("kubectl get nodes")
     cluster.run(seconds(2))

@@ -10,6 +10,8 @@ import { laptop } from "./laptop.ts"
 const tools: readonly string[] =
   "apt apt-get crictl curl docker helm journalctl k kubeadm kubectl man podman systemctl wget yq".split(" ")
 
+export const isMissingOnBase = (command: string): boolean => tools.includes(command)
+
 const notFound =
   (name: string): TerminalCommand =>
   () =>
@@ -24,6 +26,6 @@ export const examBase: Machine = {
   files: filesOn,
   commands: { ...identityCommands, ...Object.fromEntries(tools.map((name) => [name, notFound(name)])) },
   programs: { ssh },
-  isUninstalled: (command) => tools.includes(command),
+  isUninstalled: isMissingOnBase,
   absent: {},
 }

@@ -17,7 +17,7 @@ import { hostOf, slotOf, type ActorId } from "../../core/sim/types.ts"
 import type { Completed, WorkerRequest } from "../protocol/protocol.ts"
 import { terminalStateOf } from "./terminal-state.ts"
 import { loadNodeMachine, loadWorkstation } from "../../world/cluster/node-machine.on-demand.ts"
-import { examBase } from "../../commands/laptop/exam-base.ts"
+import { examBase, isMissingOnBase } from "../../commands/laptop/exam-base.ts"
 
 type Request = Extract<WorkerRequest, { type: "complete" }>
 
@@ -56,7 +56,7 @@ export function completeAt(
       candidates: programNames(
         isBase ? examBase : isWorkstation ? loadWorkstation() : isConsole ? loadNodeMachine() : laptop,
       )
-        .filter((name) => name.startsWith(current))
+        .filter((name) => name.startsWith(current) && !(isBase && isMissingOnBase(name)))
         .map((text) => ({ text })),
     }
   const paths = pathsIn(kernel, terminal, shell)

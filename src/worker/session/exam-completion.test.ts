@@ -10,6 +10,7 @@ const remote = { directory: "/etc", home: "/home/learner" }
 
 test.each([
   ["base", "ssh", ["ssh"]],
+  ["base", "kubect", []],
   ["base", "etcdc", []],
   ["base", "kubectl des", []],
   ["client", "kubectl des", ["describe"]],
