@@ -161,6 +161,40 @@ describe("a wrong attempt", async () => {
   })
 })
 
+describe("a goal that has failed before the learner has done anything", () => {
+  const { ask, cluster } = lessonWith(hasColor, { within: "2s" })
+  cluster.run(seconds(4))
+
+  test("is explained if it is that of an attack, which is itself the attempt", async () => {
+    expect(cluster.scenarioRun?.goals[0]?.state).toBe("failed")
+    expect(await ask()).toMatchObject({ stage: "settled", text: expect.stringContaining("ConfigMap") })
+  })
+
+  test("gets no message if it is a task whose time limit has passed", async () => {
+    expect(await ask({ given: [] })).toEqual(silence)
+  })
+
+  test("has no path", async () => {
+    expect(await ask({ wantsPath: true })).toEqual(silence)
+  })
+})
+
+test("a task whose time limit has passed is explained after an attempt", async () => {
+  const { ask, enter } = lessonWith(hasColor, { within: "3s" })
+  enter(create("red"))
+  expect(await ask({ given: [] })).toMatchObject({ stage: "settled", text: expect.stringContaining("`red`") })
+})
+
+test("before an attempt, the finding is shown only where nothing is at stake", async () => {
+  const timeline = [{ name: "start", at: "0s", do: { kubectl: "create configmap a --from-literal=color=red" } }]
+  const { ask, cluster } = playing({ timeline, goals: [{ name: "goal", expect: hasColor }] })
+  cluster.run(seconds(3))
+  const unscored = await ask({}, { run: { pointsMax: 0 } })
+  expect(unscored).toMatchObject({ stage: "unattempted", text: expect.stringContaining("`blue`") })
+  for (const run of [{ pointsMax: 1 }, { pointsMax: 0, isOfLesson: true }])
+    expect((await ask({}, { run })).text).not.toContain("blue")
+})
+
 test("a step of the solution that was left out is named", async () => {
   const { ask, enter } = lessonWith("exists('ConfigMap', 'a') && exists('Namespace', 'b')")
   enter(create("blue"))
@@ -247,6 +281,8 @@ test("a failed test has a trial and a path, unless the policy hides them", async
   const [track] = (await ask({ wantsPath: true })).path?.tracks ?? []
   expect(track?.gates.find(({ state }) => state === "stopped")?.name).toBe("port")
   expect(await ask({ wantsPath: true }, { can: { seeGates: false } })).toEqual(silence)
+  const withoutRequests = await ask({ wantsPath: true }, { can: { seeRequestPaths: false } })
+  expect(withoutRequests.path?.tracks ?? []).not.toContainEqual(track)
   expect(failedTestCopy(cluster.kernel, "other")).toBeUndefined()
 })
 
@@ -260,6 +296,9 @@ test("a submitted task is compared with its solution only on request", async () 
   const first = await ask({ goal: "map-1" })
   expect(first).toMatchObject({ stage: "settled", canCompare: true, answer: expect.stringContaining("blue") })
   expect(first.text).not.toContain("blue")
+  const afterExam = (can: object) => ask({ goal: "map-1" }, { exam: true, run: { endedAt: 1 }, can })
+  expect(await afterExam({ seeSolutions: false })).toEqual(silence)
+  expect(await afterExam({ askAboutGoals: false })).toMatchObject({ stage: "settled" })
   const goals = cluster.scenarioRun?.goals.map((goal) => ({ ...goal, evidence: "preserve: a" }))
   expect(await ask({ goal: "map-1" }, { run: { goals } })).not.toHaveProperty("canCompare")
   const { comparison } = await ask({ goal: "map-1", wantsComparison: true })
