@@ -191,7 +191,7 @@ test.each<readonly [string, string]>([
 const withSchema: Files = {
   ...inComment(""),
   "app/charts/part/values.schema.json": JSON.stringify({
-    $schema: "http://json-schema.org/schema#",
+    $schema: "http://json-schema.org/draft-06/schema#",
     definitions: { shade: { enum: ["light", "dark"] } },
     properties: {
       shade: { $ref: "#/definitions/shade" },
