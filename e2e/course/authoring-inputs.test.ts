@@ -15,16 +15,16 @@ function read(text: string): Extract<ReturnType<typeof readScenarioFile>, { scen
   return file
 }
 
-test("a node's size may be a number @slow", () => {
+test("a node's size may be a number", () => {
   expect(read(input("node-size-number.yaml")).scenario.topology.nodeSize.cpu).toBe("2")
   expect(read(input("node-size-number.yaml").replace("cpu: 2", "cpu: 0.5")).scenario.topology.nodeSize.cpu).toBe("0.5")
 })
 
-test("a run is not given up before its goal's deadline @slow", () => {
+test("a run is not given up before its goal's deadline", () => {
   expect(runTimeoutOf(read(input("two-hour-goal.yaml")).scenario.script)).toBe(minutes(180))
 })
 
-test("a task shows the value of a parameter, and leaves a Helm template alone @slow", () => {
+test("a task shows the value of a parameter, and leaves a Helm template alone", () => {
   const { scenario, warnings } = read(input("midterm.yaml").replace("name: api", "name: {{ .Release.Name }}"))
   expect(warnings).toEqual([])
   const cluster = boot(scenario.topology)
@@ -35,7 +35,7 @@ test("a task shows the value of a parameter, and leaves a Helm template alone @s
   expect(taskList?.tasks[1]?.text).toContain("metadata:\n  name: {{ .Release.Name }}")
 })
 
-test("a misspelt parameter and Markdown in a task get warnings with their lines @slow", () => {
+test("a misspelt parameter and Markdown in a task get warnings with their lines", () => {
   const text = input("midterm.yaml").replace("{{ size }} rep", "{{ szie }} rep").replace("port 80 as", "port **80** as")
   expect(read(text).warnings.map((warning) => problemText("midterm.yaml", warning))).toEqual([
     "midterm.yaml:22:7: spec.tasks[1].text: {{ szie }} is shown as it is; did you mean size?",
@@ -43,7 +43,7 @@ test("a misspelt parameter and Markdown in a task get warnings with their lines 
   ])
 })
 
-test("kubectl, Kustomize and Helm name a no-break space @slow", () => {
+test("kubectl, Kustomize and Helm name a no-break space", () => {
   const cluster = boot(read(input("node-size-number.yaml")).scenario.topology)
   cluster.command("mkdir -p c/templates && cat > c/templates/a.yaml", { stdin: input("no-break-space.yaml") })
   cluster.command("echo '{apiVersion: v2, name: c, version: 1.0.0}' > c/Chart.yaml")

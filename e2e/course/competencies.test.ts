@@ -168,7 +168,7 @@ function checkedIn(folder: string): string {
   return JSON.stringify([goals, code, solutions.map(([, text]) => text)])
 }
 
-test("a lesson names a competency only if one of its checked tasks practises it @slow", () => {
+test("a lesson names a competency only if one of its checked tasks practises it", () => {
   expect(lessons.flatMap(({ id, folder, exam = [] }) => unsupported(id, exam, checkedIn(folder)))).toEqual([])
 })
 
@@ -178,7 +178,7 @@ const taughtBefore = ({ needs }: (typeof lessons)[number]): readonly string[] =>
 
 // An exam's path consists of the lessons that name its competencies, so a missing name leaves the lesson off the path.
 // A task may also use something that the lesson itself does not practise. Then an earlier lesson must have taught it.
-test("a lesson names the competencies of the tasks that review it @slow", () => {
+test("a lesson names the competencies of the tasks that review it", () => {
   const bank = loadBank()
   const missing = lessons.flatMap((lesson) => {
     const { id, folder, exam = [], review = [] } = lesson
@@ -195,18 +195,18 @@ test("a lesson names the competencies of the tasks that review it @slow", () => 
   expect(missing).toEqual([])
 })
 
-test("every task of the bank leads to a lesson @slow", () => {
+test("every task of the bank leads to a lesson", () => {
   expect(loadBank().flatMap((task) => (lessonOfTask(task, lessons) ? [] : task.id))).toEqual([])
 })
 
-test.each(["CKAD", "CKA"])("a lesson practises each competency of the %s @slow", (name) => {
+test.each(["CKAD", "CKA"])("a lesson practises each competency of the %s", (name) => {
   const named = lessons.flatMap(({ exam = [] }) => exam)
   const ofExam = ids.filter((id) => Object.keys(exams[name] ?? {}).some((domain) => id.startsWith(`${domain}.`)))
   expect(ofExam).not.toEqual([])
   expect(ofExam.filter((id) => !named.includes(id))).toEqual([])
 })
 
-test("for each competency that the bank names, the checks or the solution of a task practise it @slow", () => {
+test("for each competency that the bank names, the checks or the solution of a task practise it", () => {
   const checked = (text: string): string => (text.match(/^(checks|solution):[^]*?(?=^\w|$(?![^]))/gm) ?? []).join("\n")
   const bank = loadBank()
   const isPractised = (id: string): boolean =>
@@ -214,6 +214,6 @@ test("for each competency that the bank names, the checks or the solution of a t
   expect([...new Set(bank.flatMap(({ competencies }) => competencies))].filter((id) => !isPractised(id))).toEqual([])
 })
 
-test("every domain has a title @slow", () => {
+test("every domain has a title", () => {
   expect(Object.keys(domainTitles)).toEqual(Object.values(exams).flatMap((domains) => Object.keys(domains)))
 })

@@ -14,7 +14,6 @@ export const alwaysSampled: readonly string[] = [
   "e2e/compat/files.test.ts",
   "e2e/compat/lesson-archive.test.ts",
   "e2e/compat/messages.test.ts",
-  "e2e/course/competencies.test.ts",
   "e2e/course/drills.test.ts",
   "e2e/course/exams.test.ts",
   "e2e/course/incident-catalogue.test.ts",
