@@ -41,7 +41,7 @@ async function grade({ course = courseFiles, found = files, version = "1", cache
   return [classJson(sheet), replayed.join()]
 }
 
-test("only work whose file, assignment or version of Orrery has changed is replayed", async () => {
+test("only work whose file, assignment or version of Orrery has changed is replayed @slow", async () => {
   const [sheet, replayed] = await grade()
   expect(replayed).toBe("lesson,exam")
   expect(await grade()).toEqual([sheet, ""])

@@ -71,7 +71,7 @@ describe("published manifests", () => {
     test.skip("needs manifests/: set ORRERY_SHARED to the folder that holds them", () => {})
     return
   }
-  test("are accepted or rejected with a real server's messages, except for a list of known failures that may only shrink", () => {
+  test("are accepted or rejected with a real server's messages, except for a list of known failures that may only shrink @slow", () => {
     const world = new ApiWorld()
     world.account()
     const expected = new Map(

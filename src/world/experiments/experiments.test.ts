@@ -64,7 +64,7 @@ describe("reading an experiment", () => {
 })
 
 describe("a run", () => {
-  test("breaks the same replica at the same time, although Pod names differ", () => {
+  test("breaks the same replica at the same time, although Pod names differ @slow", () => {
     const hits = [1, 2, 3, 4].map((value) => {
       const { lanes, actions, from } = run(sourceOf(), { period: value }).history as ClusterHistory
       const index = lanes.findIndex(({ marks }) => marks.length > 0)

@@ -48,7 +48,7 @@ const token = (name: string) => `env: [{name: A, valueFrom: {secretKeyRef: {name
 const own = "registry.example.com/web:1"
 
 describe("faults of the text", () => {
-  it("names every fault, also one that another hides", () => {
+  it("names every fault, also one that another hides @slow", () => {
     expect(found(input("shop.yaml"))).toEqual([
       "fault | environment | key: DB_URL",
       "fault | service | port: {number: 8080}",

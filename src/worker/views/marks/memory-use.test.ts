@@ -23,7 +23,7 @@ test("a Pod shows the container that is nearest to its limit, and its node grows
   expect(object("pods/default/batch")?.memory).toBeUndefined()
 })
 
-test("a Pod shows its total if one of its containers has no limit", async () => {
+test("a Pod shows its total if one of its containers has no limit @slow", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl apply -f -", 40, manifest.replace("limits: { memory: 400Mi }", ""))
   const { used = 0, limit } = object("pods/default/batch")?.memory ?? {}

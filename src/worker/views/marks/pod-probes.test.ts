@@ -35,7 +35,7 @@ test("failed probes count up to their threshold, and passing ones show only on r
   expect([object(key)?.probes, diagram.probeRuns]).toEqual([undefined, {}])
 })
 
-test("a card says that its probe's command is not a program, unless causes are hidden", async () => {
+test("a card says that its probe's command is not a program, unless causes are hidden @slow", async () => {
   const { run, look, page, object } = await openCluster({ nodes: 1 }, { ...everything, parts: ["graph"] })
   const builtin = manifest.replace("httpGet: { path: /, port: 80 }", 'exec: { command: [exit, "0"] }')
   await run("sleep 8; kubectl apply -f -", 30, builtin)
