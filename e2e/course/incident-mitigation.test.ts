@@ -70,14 +70,14 @@ describe("in a cluster @long", () => {
   })
 
   test("a long test of the fix is repeated rarely while the learner does nothing", () => {
-    const incident = generated("connections-pin-load", 709_111)
+    // With this seed, the goal's condition holds throughout. A lapse would discard the record of its test.
+    const incident = generated("connections-pin-load", 709_112)
     const cluster = opened(incident)
     const latestTest = () => (cluster.kernel.inspect("director")[0] as RunnerState).runState?.tests.get("resolved")
     cluster.command(`kubectl rollout restart ${argumentsFor(incident.incident.target)}`)
     expect(cluster.runUntil(() => latestTest()?.unprompted === 1, minutes(10), seconds(5))).toBe(true)
     const repeatedAt = latestTest()?.at
-    // After a change, a test of this length is otherwise repeated within 90 seconds.
-    cluster.run(minutes(2))
+    cluster.run(minutes(3))
     expect(latestTest()).toMatchObject({ at: repeatedAt, hasChanged: true })
     cluster.command("kubectl get nodes")
     cluster.run(seconds(2))
