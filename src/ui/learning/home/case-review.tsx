@@ -8,6 +8,7 @@ import { replaceRecap } from "../course/progress.ts"
 import { NextReview } from "./next-review.tsx"
 import { CaseQuestion } from "../lesson/case/case-question.tsx"
 import { Evidence } from "../lesson/case/evidence.tsx"
+import { useSimulation } from "../lesson/case/use-simulation.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -21,6 +22,7 @@ export function CaseReview({ lesson, asked, recap, onLeave }: Props): ReactNode 
   const t = useText()
   const [now] = useState(Date.now)
   const [answer, setAnswer] = useState<string>()
+  const simulation = useSimulation(asked)
   const after = (given: string): Recap | undefined => nextRecap(recap, given === asked.question.truth, now)
   const settle = (given: string): void => {
     setAnswer(given)
@@ -32,8 +34,15 @@ export function CaseReview({ lesson, asked, recap, onLeave }: Props): ReactNode 
       title={t(asked.review ? "lesson>case>reviewTitle" : "lesson>recap>title")}
       waits={answer === undefined}
     >
-      <CaseQuestion lesson={lesson} asked={asked} answer={answer} onAnswer={settle} onSkip={onLeave}>
-        <Evidence asked={asked} isAnswered={answer !== undefined} />
+      <CaseQuestion
+        lesson={lesson}
+        asked={asked}
+        simulation={simulation}
+        answer={answer}
+        onAnswer={settle}
+        onSkip={onLeave}
+      >
+        <Evidence asked={asked} simulation={simulation} isAnswered={answer !== undefined} />
       </CaseQuestion>
       {answer !== undefined && (
         <>

@@ -1,15 +1,17 @@
 import { Check, X } from "lucide-react"
-import { useEffect, useId, useState, type ReactNode } from "react"
+import { useId, type ReactNode } from "react"
 import { approval, type Case, type Lesson, type Prediction } from "../../../../teaching/lessons/contract.ts"
 import { holdInView } from "../../../platform/scroll.ts"
 import { useText } from "../../../widgets/text.ts"
 import { Guess, Question } from "../prediction.tsx"
 import { Blocks, type Values } from "../words.tsx"
-import { evidenceOf } from "./simulate-case.ts"
+import type { Simulation } from "./use-simulation.ts"
 
 interface Props {
   readonly lesson: Lesson
   readonly asked: Case
+  /** Nobody should have to answer before the evidence is there, unless it cannot be produced. */
+  readonly simulation: Simulation
   readonly answer: string | undefined
   readonly onAnswer: (answer: string) => void
   readonly onSkip: () => void
@@ -19,13 +21,12 @@ interface Props {
 
 const noValues: Values = new Map()
 
-export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children }: Props): ReactNode {
+export function CaseQuestion({ lesson, asked, simulation, answer, onAnswer, onSkip, children }: Props): ReactNode {
   const t = useText()
   const [about, prompt] = [useId(), useId()]
   const choices = asked.question.choices.map((choice) =>
     asked.review && choice.id === approval ? { ...choice, words: [t("lesson>case>approve")] } : choice,
   )
-  const isSimulated = useIsSimulated(asked)
   const question = { ...asked.question, choices }
   return (
     <>
@@ -45,7 +46,7 @@ export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children
           prediction={question}
           values={noValues}
           first=""
-          isDisabled={!isSimulated}
+          isDisabled={simulation.evidence === "running"}
           onGuess={onAnswer}
           onSkip={onSkip}
         />
@@ -55,13 +56,6 @@ export function CaseQuestion({ lesson, asked, answer, onAnswer, onSkip, children
       </div>
     </>
   )
-}
-
-/** Nobody should have to answer before the evidence is there, unless it cannot be produced. */
-function useIsSimulated(asked: Case): boolean {
-  const [simulated, setSimulated] = useState<Case>()
-  useEffect(() => void evidenceOf(asked).then(() => setSimulated(asked)), [asked])
-  return simulated === asked
 }
 
 /** Why the learner's choice is wrong, if it is, and why the correct one is right. */

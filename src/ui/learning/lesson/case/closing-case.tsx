@@ -16,6 +16,7 @@ import { setLessonRecord } from "../../course/progress.ts"
 import { CaseQuestion } from "./case-question.tsx"
 import { Evidence } from "./evidence.tsx"
 import { finishCase } from "./finish-case.ts"
+import { useSimulation } from "./use-simulation.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -29,7 +30,8 @@ export function ClosingCase({ lesson, asked, walk }: Props): ReactNode {
   const answer = submittedCaseAnswer(walk)
   const isSpoken = useSettings(({ screenReader }) => screenReader)
   const isInText = useIsPhone() || isSpoken
-  const evidence = <Evidence asked={asked} isAnswered={answer !== undefined} />
+  const simulation = useSimulation(asked)
+  const evidence = <Evidence asked={asked} simulation={simulation} isAnswered={answer !== undefined} />
   return (
     <Card
       icon={Search}
@@ -39,6 +41,7 @@ export function ClosingCase({ lesson, asked, walk }: Props): ReactNode {
       <CaseQuestion
         lesson={lesson}
         asked={asked}
+        simulation={simulation}
         answer={answer}
         onAnswer={(choice) => setLessonRecord(lesson.id, { walk: withSubmittedCaseAnswer(walk, choice) })}
         onSkip={() => finishCase(lesson, asked, "")}

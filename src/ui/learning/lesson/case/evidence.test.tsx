@@ -17,6 +17,7 @@ import { ChangeCard } from "../../../widgets/change-card.tsx"
 import { EvidenceButton } from "../evidence-button.tsx"
 import { Evidence } from "./evidence.tsx"
 import { evidenceOf, type SimulatedCase } from "./simulate-case.ts"
+import { useSimulation } from "./use-simulation.ts"
 
 vi.mock(import("./simulate-case.ts"), () => ({ evidenceOf: vi.fn() }))
 setUpComponents()
@@ -53,9 +54,9 @@ describe("a case", () => {
   function open(shows?: string, isAnswered = false) {
     setElementSize(700, 200)
     vi.mocked(evidenceOf).mockResolvedValue(simulated)
-    return act(
-      async () => void render(<Evidence asked={{ review: shows && { shows } } as Case} isAnswered={isAnswered} />),
-    )
+    const asked = { review: shows && { shows } } as Case
+    const Simulated = () => <Evidence asked={asked} simulation={useSimulation(asked)} isAnswered={isAnswered} />
+    return act(async () => void render(<Simulated />))
   }
   const shown = () => ["run-chart", "scene", "path", "proposed-change"].filter((id) => screen.queryByTestId(id))
 
