@@ -16,7 +16,7 @@ export function enginePath(site: SiteFiles): string {
 
 export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]): Promise<NewFiles> {
   return [
-    ["assets/sandboxed.css", styles(site)],
+    ["assets/sandboxed.css", sandboxedStyles(site)],
     ["sandboxed-engine.js", `importScripts(new URL("${enginePath(site)}", self.siteUrl).href)\n`],
     ...sandboxedDownloads(site),
     ["sandboxed.js", await classic(join(root, "src/ui/embedded/sandboxed.tsx"), [lean, ...plugins])],
@@ -24,8 +24,11 @@ export async function sandboxedFiles(site: SiteFiles, plugins: readonly Plugin[]
   ]
 }
 
-/** Font files would need an origin, so the Latin fonts are inlined. */
-function styles(site: SiteFiles): string {
+/**
+ * A frame without an origin can load a font file only from a server that sends CORS headers. So the Latin fonts are
+ * inlined, and other characters are left to the system's fonts.
+ */
+export function sandboxedStyles(site: SiteFiles): string {
   return [...site]
     .filter(([path]) => /^assets\/(?!monaco).*\.css$/.test(path))
     .map(([, content]) => String(content))
@@ -34,6 +37,7 @@ function styles(site: SiteFiles): string {
       /url\([^()]*\/([\w-]*-latin-wght[\w-]*\.woff2)\)/g,
       (_, font: string) => `url(data:font/woff2;base64,${site.get(`assets/${font}`)?.toString("base64")})`,
     )
+    .replaceAll(/@font-face\s*\{[^}]*\.woff2\)[^}]*\}/g, "")
 }
 
 function html(): string {
