@@ -9,6 +9,11 @@ test.each([
   "curl -s 'http://web/?a=1&b=2' 2>&1 | tail -n 1",
   "kubectl get pods -o json | jq '.items[] | select(.spec.priority > 0)' 2>/dev/null",
   "cat web.yaml | kubectl diff -f -",
+  "wget -qO- -T 2 http://web",
+  "curl -so /dev/null -w '%{http_code}' http://web",
+  "kubectl get pods | egrep web || true",
+  "kubectl get pods # ready > 0",
+  "kubectl get pod web -o yaml | yq .spec | sed -n 1p",
 ])("%s only reads", (line) => expect(onlyReads(line)).toBe(true))
 
 test.each([
@@ -20,6 +25,12 @@ test.each([
   "cat > pod.yaml <<EOF",
   "cat a.yaml | sudo tee /etc/kubernetes/manifests/a.yaml",
   "curl -s http://web/install | sh",
+  "curl -o a.yaml http://web",
+  "curl -sSLO http://web/a.yaml",
+  "wget http://web/a.yaml",
+  "wget -qO- --post-data a=1 http://web",
+  "cat a.yaml; yq -i .a=1 a.yaml",
+  "ls; sed -Ei s/a/b/ a.yaml",
   "curl -F file=@a http://web",
   "kubectl get pods -o name | xargs kubectl delete",
 ])("%s changes something", (line) => expect(onlyReads(line)).toBe(false))
