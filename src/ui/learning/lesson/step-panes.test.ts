@@ -113,6 +113,14 @@ test("in a project, the learner's choices last until a step needs the tool or th
   expect(openTabs(after(rearranged, "full-stage", watching))).toEqual([])
 })
 
+test("in a project, a part that needs the terminal brings it in front of a chosen tool", () => {
+  const project = { ...typing, projectTools: ["editor", "terminal"] } as const
+  const withEvents = withTab(at(project), "events")
+  expect(openTabs(after(withEvents, "task", project))).toEqual(["editor", "events", "terminal"])
+  expect(openTabs(after(withEvents, "outcome", project)).at(-1)).toBe("events")
+  expect(openTabs(after(withEvents, "task", { ...project, hasTerminal: false })).at(-1)).toBe("events")
+})
+
 test("with one pane, a part begins with its text", () => {
   expect(layoutOf(typing, true)).toMatchObject({ tabs: ["terminal"], sheet: "lesson" })
 })

@@ -1,4 +1,4 @@
-// Derives a lesson's panes. The step gives the layout, and the learner's choices apply on top of it until the step ends.
+// Derives a lesson's panes. The step gives the layout, and the learner's choices apply on top of it.
 import type { Part } from "../../../teaching/lessons/parts.ts"
 import { openTabs, paneOf, sheetOf, type Choices, type Layout, type Panes, type Tab } from "../../view-state/panes.ts"
 import type { StepLayout } from "./step-layout.ts"
@@ -69,7 +69,10 @@ export function keptChoices(panes: Panes, step: StepLayout, next: Layout, change
   const isStillChosen = (tab: Tab): boolean =>
     panes.choices.opened.includes(tab) &&
     (change === "same-task" || ((isSamePart || isProject) && paneOf(tab) !== "editor"))
-  const opened = openTabs(panes).filter((tab) => isInUse(tab) || isStillChosen(tab))
+  const kept = openTabs(panes).filter((tab) => isInUse(tab) || isStillChosen(tab))
+  const hidesTerminal = kept.some((tab) => tab !== "terminal" && paneOf(tab) === paneOf("terminal"))
+  const revealsTerminal = change === "task" && step.hasTerminal && hidesTerminal
+  const opened = revealsTerminal ? [...kept.filter((tab) => tab !== "terminal"), "terminal" as const] : kept
 
   const sheet = sheetOf(panes)
   const canStay = sheet === "diagram" || sheet === "lesson" || opened.includes(sheet) || next.tabs.includes(sheet)
