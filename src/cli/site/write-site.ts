@@ -1,6 +1,12 @@
 import { lstatSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { dirname, join } from "node:path"
-import { integrityOf, isCachedOffline, type OfflineManifest, type SiteFiles } from "../../tooling/site/files.ts"
+import {
+  integrityOf,
+  isCachedOffline,
+  notFoundPath,
+  type OfflineManifest,
+  type SiteFiles,
+} from "../../tooling/site/files.ts"
 import { CliError } from "../errors.ts"
 
 /** Lists the files that a build wrote, with their hashes. */
@@ -10,10 +16,13 @@ type Hashes = ReadonlyMap<string, string>
 
 /**
  * Writes a site into a directory. Only unmodified files of an earlier build are replaced or removed. If any other file
- * is in the way, this throws before writing anything.
+ * is in the way, this throws before writing anything. The user's own 404 page stays in place of the site's.
  */
-export function writeSite(site: SiteFiles, directory: string): void {
+export function writeSite(built: SiteFiles, directory: string): void {
   const previous = readHashes(join(directory, manifestName), /^(.*)$/s)
+  const notFoundHash = hashOfFile(join(directory, notFoundPath))
+  const site = new Map(built)
+  if (notFoundHash !== undefined && notFoundHash !== previous?.get(notFoundPath)) site.delete(notFoundPath)
   const hashes = new Map([...site].map(([path, content]) => [path, integrityOf(content)]))
   const conflicts = findConflicts(directory, hashes, previous)
   if (conflicts.length > 0)

@@ -5,12 +5,12 @@ import { searchIndexPath, type SearchDocument } from "../../worker/protocol/sear
 import { builtinPages } from "./builtin-pages.ts"
 import { withCourse } from "./replace-course.ts"
 import { dataIn } from "./data-script.ts"
+import { offlineManifestOf } from "./files.ts"
 import { withAddress } from "./site-address.ts"
 
 const firstPage = '<html lang="en"><head><meta property="og:title" content="Orrery" /></head>'
-const site = new Map(
-  [...builtinPages(), ["index.html", firstPage] as const].map(([path, content]) => [path, Buffer.from(content)]),
-)
+const otherPages = Object.entries({ "index.html": firstPage, "manual/index.html": "<head></head>" })
+const site = new Map([...builtinPages(), ...otherPages].map(([path, content]) => [path, Buffer.from(content)]))
 
 function courseSite(fields: string) {
   const builtin = builtinLibrary()
@@ -60,4 +60,12 @@ test("with its address, a site has a sitemap and absolute previews", () => {
   expect(String(built.get("answers/evicted.html"))).toContain(
     '"https://example.com/a&amp;b/previews/answers/evicted.jpg"',
   )
+})
+
+test("the 404 page needs the manual, and offline use does not need the 404 page", () => {
+  const embedOnly = new Map([...site].filter(([path]) => !path.startsWith("manual/")))
+  expect(withAddress(embedOnly, "https://example.com/").has("404.html")).toBe(false)
+  const cached = offlineManifestOf(withAddress(site, "https://example.com/")).files.map(([path]) => path)
+  expect(cached).toContain("index.html")
+  expect(cached).not.toContain("404.html")
 })

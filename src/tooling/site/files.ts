@@ -30,9 +30,11 @@ export function readSite(directory: string): SiteFiles {
 export const integrityOf = (content: Buffer): string =>
   `sha256-${createHash("sha256").update(content).digest("base64")}`
 
-/** Whether the service worker caches this file for offline use. */
+export const notFoundPath = "404.html"
+
+/** Whether the service worker caches this file for offline use. It cannot install if the host refuses one of them. */
 export const isCachedOffline = (path: string): boolean =>
-  !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^previews\/|^lessons\/|^sitemap|^boot\/(?!index)|\.d\.ts$|\.png$/.test(
+  !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^previews\/|^lessons\/|^sitemap|^404\.html$|^boot\/(?!index)|\.d\.ts$|\.png$/.test(
     path,
   )
 

@@ -1,6 +1,6 @@
 // What a site gains once its address is known. The installed CLI uses this module too.
 import { escapeHtml } from "../../core/base/html.ts"
-import { withFiles, type SiteFiles } from "./files.ts"
+import { notFoundPath, withFiles, type SiteFiles } from "./files.ts"
 import { notFoundPage } from "./not-found.ts"
 
 const isStaticPage = (path: string): boolean =>
@@ -25,10 +25,8 @@ export function withAddress(site: SiteFiles, address: string): SiteFiles {
 ${["", ...paths].map((path) => `<url><loc>${urlOf(path)}</loc></url>`).join("\n")}
 </urlset>
 `
-  // A static host shows this page at any depth, so its links must be absolute.
-  const notFound = notFoundPage(site, `${escapeHtml(address.slice(0, -1))}/`)
-  return withFiles(
-    site,
-    new Map([...pages, ["sitemap.xml", Buffer.from(sitemap)], ["404.html", Buffer.from(notFound)]]),
-  )
+  // The 404 page needs the manual's styles. A static host shows it at any depth, so its links must be absolute.
+  if (site.has("manual/index.html"))
+    pages.push([notFoundPath, Buffer.from(notFoundPage(site, `${escapeHtml(address.slice(0, -1))}/`))])
+  return withFiles(site, new Map([...pages, ["sitemap.xml", Buffer.from(sitemap)]]))
 }
