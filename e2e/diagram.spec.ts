@@ -116,7 +116,8 @@ test("a view can be exported, presented, compared with another branch and shared
     await openSubmenuByKeyboard(page, "diagram-options", "export")
     return readFileSync(await download(page.getByTestId(`export-${format}`)))
   }
-  expect(String(await exported("svg"))).toMatch(/<text[^>]*>ConfigMap "settings" not found<\/text>/)
+  const lines = String(await exported("svg")).match(/(?<=<text[^>]*>)[^<]*/g)
+  expect(lines?.join(" ")).toContain('ConfigMap "settings" not found')
   expect((await exported("png")).toString("ascii", 1, 4)).toBe("PNG")
 
   await page.getByTestId("diagram-options").click()

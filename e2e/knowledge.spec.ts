@@ -35,7 +35,7 @@ test('"Why?" leads with the cause in plain words @long', async ({ page, cluster,
   await showTool(page, "outline")
   await page.getByTestId("outline").getByRole("button", { name: /web/ }).first().click()
   await page.getByTestId("ask-why").first().click()
-  await expect(page.getByTestId("why-causes")).toHaveText(
+  await expect(page.getByTestId("path-sentence")).toHaveText(
     "The registry has no image nginx:nope. Check its name and tag.",
   )
   await savePicture(page, "why-cause")

@@ -14,6 +14,12 @@ function drawerShare(): number {
   return settings.getState().isEditorEnlarged ? 0.2 : 0.58
 }
 
+/** On a laptop, ten rows of the terminal. Troubleshooting gets more, and the sandbox gives one to its timeline. */
+function dockShare(): number {
+  if (isArrangedFor("scenario")) return 0.4
+  return isArrangedFor("sandbox") ? 0.29 : 0.32
+}
+
 /** In pixels. */
 const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   // The left column, and its narrower form beside an editor of full height (`files`), in a project or an exam.
@@ -24,8 +30,7 @@ const usualSizes: Readonly<Record<SizedPane, () => number>> = {
   browser: () => clamp(240, innerWidth * (isArrangedFor("project") ? 0.18 : 0.25), 500),
   // The inspector's drawer, below a task or the editor.
   panel: () => innerHeight * drawerShare(),
-  // On a laptop, ten rows of the terminal, and more for troubleshooting.
-  dock: () => clamp(160, innerHeight * (isArrangedFor("scenario") ? 0.4 : 0.32), 400),
+  dock: () => clamp(160, innerHeight * dockShare(), 400),
   // An exam's Browser pane, below its editor.
   editor: () => innerHeight * 0.52,
   // The editor beside the diagram, and the Browser pane below that diagram.
