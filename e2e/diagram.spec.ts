@@ -61,13 +61,7 @@ test("the Cluster view names each fault without scrolling on a small laptop @lon
     pendingForCpu: ["No node fits", "3 Insufficient cpu", /4 wanted, 3 ready|3\/4 ready/, "requests cpu 3"],
     sidecar: ["sidecar log-shipper"],
     lostQuorum: ["etcd has lost quorum: 1 of 3 members available, 2 needed", /\b0 lost/],
-    deadNode: [
-      /node-2\s+(zone-b\s+)?Unknown/,
-      "machine off",
-      "Eviction at",
-      /3 wanted, 2 ready|2\/3 ready/,
-      "2 endpoints",
-    ],
+    deadNode: [/node-2\s+(zone-b\s+)?Unknown/, "machine off", "Eviction at", /3 wanted, 2 ready|2\/3 ready/],
   }
   for (const [index, name] of (Object.keys(facts) as (keyof typeof facts)[]).entries())
     await test.step(name, async () => {

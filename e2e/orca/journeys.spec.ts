@@ -47,7 +47,7 @@ test("the first lesson tells of the shop's outage (needs Orca)", async ({ reader
   for (let tick = 0; tick < 4; tick++) await clock.filter({ hasNotText: await clock.innerText() }).waitFor()
   const task = page.locator("[data-task-actions]")
   await task.getByRole("button", { name: "Delete Pod" }).press("Enter")
-  await orca.expectSpeech(/A new Pod of shop/, /Task completed/, /The other two Pods served its visitors/)
+  await orca.expectSpeech(/A new Pod of shop/, /Task completed/, /Two Pods served its visitors/)
   await page.getByRole("button", { name: "Continue" }).press("Enter")
   await orca.expectSpeech(/Step 2 of/)
   await page.getByTestId("choice-a").press("Space")

@@ -26,7 +26,7 @@ export function Caption() {
   return (
     <div
       data-caption
-      className={`flex shrink-0 items-center justify-center border-t border-line px-3 compact:hidden ${showsHint ? "py-1" : "h-8 in-data-presenting:h-10 [@container_diagram_(height<400px)]:hidden"}`}
+      className={`flex shrink-0 items-center justify-center border-t border-line px-3 compact:hidden ${showsHint ? "py-1" : "h-8 in-data-presenting:h-10 [@container_diagram_(height<420px)]:hidden"}`}
     >
       {showsHint ? (
         <Hint className="" />
