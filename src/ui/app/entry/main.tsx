@@ -4,6 +4,7 @@ import { reportVisibility } from "../../../worker/session/visibility.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { firstLesson } from "../../../teaching/lessons/content.ts"
 import { loadOpening } from "../../learning/lesson/runner/openings.ts"
+import { loadLatinFont } from "../../platform/fonts.ts"
 import { preloadsEnd } from "../../platform/preloads.ts"
 import { destinationOf } from "../address/address.ts"
 import { isFirstVisit } from "../../platform/first-visit.ts"
@@ -25,7 +26,7 @@ async function start(): Promise<void> {
   // An opening is shown without the engine, whose download would take most of the bandwidth from the page's.
   if (opening) await Promise.race([page, preloadsEnd()])
   // The font then arrives while the page's code runs, and not after the first text is drawn.
-  document.fonts.load('1em "Inter Variable"').catch(() => undefined)
+  void loadLatinFont("Inter Variable")
   let engineDownload = Promise.resolve()
   const engine = openEngine(() => {
     const worker = startWorker()

@@ -1,4 +1,5 @@
 import { translateMessage } from "../../../messages/format.ts"
+import { loadLatinFont } from "../../platform/fonts.ts"
 import { setSelection, settings } from "../../view-state/settings.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { returnToLesson } from "../../navigation/return-to-lesson.ts"
@@ -32,7 +33,7 @@ export async function createScreen(session: Session, label: string): Promise<Xte
   return newScreen(session, label, () => {})
 }
 
-const loadFont = (): Promise<unknown> => document.fonts.load('12px "JetBrains Mono Variable"').catch(() => [])
+const loadFont = (): Promise<unknown> => loadLatinFont("JetBrains Mono Variable")
 
 function newScreen(session: Session, label: string, openSearch: () => void): XtermScreen {
   const page = { names: currentNames, choose: setSelection, openUrl, openSearch, leave: returnToLesson }
