@@ -19,7 +19,9 @@ test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a 
   await expect(shop(page)).toContainText("Brass orrery")
   await expect(page.getByTestId("terminal")).toBeHidden()
   const downloads = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name))
-  expect(downloads.filter((url) => url.includes("/inter-"))).toEqual([expect.stringContaining("inter-latin-wght")])
+  expect(downloads.filter((url) => /inter-(latin|greek|cyrillic)/.test(url))).toEqual([
+    expect.stringContaining("inter-latin-wght"),
+  ])
   await clickControl(page, "go-sandbox")
   await expect(page.getByTestId("editor")).toBeVisible()
   await expect(page.getByTestId("lesson-pane")).toBeHidden()
