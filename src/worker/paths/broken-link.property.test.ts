@@ -14,7 +14,9 @@ openCatalogue()
 
 const picker = new Picker(seed, "broken link")
 const [name = "", other = ""] = picker.shuffled(["shop", "cart", "search", "billing"])
-const [port = 0, wrongPort = 0] = picker.shuffled([80, 81, 3000, 8443])
+const [port = 0, ...otherPorts] = picker.shuffled([80, 81, 3000, 8443])
+// ingress-nginx also accepts the Service's target port.
+const wrongPort = otherPorts.find((each) => each !== 80) ?? 0
 const namespace = picker.shuffled(["default", "team"])[0] ?? ""
 
 /** Each value is one end of a link. */
