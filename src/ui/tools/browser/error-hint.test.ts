@@ -2,7 +2,8 @@ import { expect, it } from "vitest"
 import { hintFor } from "./error-hint.ts"
 
 it.each([
-  ["http://shop.example/", "unresolved", [], "hostsFile"],
+  ["http://shop.example/", "unresolved", ["Ingress"], "hostsFile"],
+  ["http://shop.example/", "unresolved", ["Service"], "noInternet"],
   ["http://shop.example/", "refused", ["Ingress"], "noController"],
   ["http://shop.example/", "refused", ["Ingress", "IngressClass"], undefined],
   ["http://shop.example/", "timeout", ["Ingress"], undefined],

@@ -3,7 +3,7 @@ import type { LoadError } from "../../../worker/protocol/browser.ts"
 import type { ResourceView } from "../../../worker/protocol/protocol.ts"
 
 interface Hint {
-  readonly reason: "hostsFile" | "localhost" | "nothingListens" | "noController"
+  readonly reason: "hostsFile" | "noInternet" | "localhost" | "nothingListens" | "noController"
   readonly command?: string
 }
 
@@ -19,8 +19,11 @@ function isTunnelled({ kind, summary, webAddress }: Resource, port: number): boo
 /** What to try after a failed request, in a cluster with these objects. */
 export function hintFor(url: string, error: LoadError, resources: readonly Resource[]): Hint | undefined {
   const host = hostOf(url)
+  const hasKind = (kind: string): boolean => resources.some((each) => each.kind === kind)
   if (error === "unresolved")
-    return { reason: "hostsFile", command: `echo "$(minikube ip) ${host}" | sudo tee -a /etc/hosts` }
+    return hasKind("Ingress")
+      ? { reason: "hostsFile", command: `echo "$(minikube ip) ${host}" | sudo tee -a /etc/hosts` }
+      : { reason: "noInternet" }
   if (error !== "refused") return undefined
   const namedPort = /^\w+:\/\/[^/]*:(\d+)(\/|$)/.exec(url)?.[1]
   const port = Number(namedPort ?? (url.startsWith("https:") ? 443 : 80))
@@ -28,7 +31,6 @@ export function hintFor(url: string, error: LoadError, resources: readonly Resou
     return resources.some((each) => isTunnelled(each, port))
       ? { reason: "localhost", command: "minikube tunnel &" }
       : { reason: "nothingListens" }
-  const hasKind = (kind: string): boolean => resources.some((each) => each.kind === kind)
   return !namedPort && hasKind("Ingress") && !hasKind("IngressClass")
     ? { reason: "noController", command: "kubectl apply -f /opt/addons/ingress-nginx.yaml" }
     : undefined
