@@ -3,7 +3,7 @@ import { introductionText } from "../../messages/manual.ts"
 import { policies, whileDeveloping, withPolicy, type Policy } from "../../worker/protocol/content-policy.ts"
 import { styleSheetTags } from "../manual/document.ts"
 import { headerHtml, previewTags } from "./header.ts"
-import { introductionHtml, sitePreview } from "./introduction.ts"
+import { firstPageIntroduction, sitePreview } from "./introduction.ts"
 
 /** Other pages, which are those of the tests, stay as they are. */
 export function entryPage(path: string, html: string, isDeveloping: boolean): string {
@@ -15,7 +15,7 @@ export function entryPage(path: string, html: string, isDeveloping: boolean): st
 
 /** Adds what a chat shows for a link, and what a browser shows without JavaScript. Only then does it load the styles. */
 function withIntroduction(html: string): string {
-  const page = `${styleSheetTags("./")}\n${headerHtml("./")}\n<main>${introductionHtml("./")}</main>`
+  const page = `${styleSheetTags("./")}\n${headerHtml("./")}\n<main>${firstPageIntroduction}</main>`
   return html
     .replace("</title>", (end) => `${end}\n${previewTags("./", introductionText.title, sitePreview)}`)
     .replace("<noscript>", (start) => start + page)

@@ -32,11 +32,14 @@ export const integrityOf = (content: Buffer): string =>
 
 export const notFoundPath = "404.html"
 
-/** Whether the service worker caches this file for offline use. It cannot install if the host refuses one of them. */
-export const isCachedOffline = (path: string): boolean =>
-  !/sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^previews\/|^lessons\/|^sitemap|^404\.html$|^boot\/(?!index)|\.d\.ts$|\.png$/.test(
-    path,
-  )
+const onlineOnly =
+  /sandboxed|^library\/|^sw\.js|^scenario-archive\/|^course\/archive\/|^openings\/|^previews\/|^lessons\/|^sitemap|^boot\/(?!index)|\.d\.ts$|\.png$/
+
+/**
+ * Whether the service worker caches this file for offline use. It installs only if every file loads, and some hosts
+ * answer a request for the "not found" page with an error status.
+ */
+export const isCachedOffline = (path: string): boolean => path !== notFoundPath && !onlineOnly.test(path)
 
 /** The files that the service worker caches, with their hashes. */
 export interface OfflineManifest {

@@ -9,12 +9,16 @@ export const sitePreview: Preview = { description: text.about, image: defaultPre
 const needsScript = `<p>${text.needsScript}</p>`
 export const startLink = (root: Root): string => `<p class="try"><a class="run" href="${root}">${text.start}</a></p>`
 
-/** `/` has this only without JavaScript. `lessons/` always has it, and so also leads to the simulator. */
-export const introductionHtml = (root: Root): string => `<h1>${text.title}</h1>
+const introduction = (root: Root, start: string): string => `<h1>${text.title}</h1>
 <p>${text.about}</p>
-${root === "./" ? needsScript : `${startLink(root)}<noscript>${needsScript}</noscript>`}
+${start}
 <ul>
 <li data-section="course"><a href="${root}${lessonsIndexPath}#lessons">${text.lessons}</a>: ${text.lessonsHint}</li>
 <li data-section="answers"><a href="${root}answers/index.html">${text.answers}</a>: ${text.answersHint}</li>
 <li data-section="manual"><a href="${root}manual/index.html">${text.manual}</a>: ${text.manualHint}</li>
 </ul>`
+
+/** `/` shows this only without JavaScript, so it does not lead to the simulator. */
+export const firstPageIntroduction: string = introduction("./", needsScript)
+
+export const lessonsIntroduction: string = introduction("../", `${startLink("../")}<noscript>${needsScript}</noscript>`)

@@ -5,7 +5,7 @@ import type { Catalog, LessonTitle } from "../../teaching/lessons/contract.ts"
 import { staticDocument } from "../manual/document.ts"
 import { defaultPreviewImage } from "./header.ts"
 import type { NewFiles } from "./files.ts"
-import { introductionHtml, lessonsIndexPath, sitePreview } from "./introduction.ts"
+import { lessonsIntroduction, lessonsIndexPath, sitePreview } from "./introduction.ts"
 
 export const lessonPicturePath = ({ id }: LessonTitle): string => `previews/lessons/${id}.jpg`
 
@@ -29,7 +29,7 @@ function indexOf(tracks: Catalog["courses"]): string {
     ({ title, lessons }) =>
       `<h3 dir="auto">${escapeHtml(title)}</h3><ul dir="auto">${lessons.map(itemOf).join("")}</ul>`,
   )
-  const parts = [introductionHtml("../"), `<h2 id="lessons">${introductionText.lessons}</h2>`, ...lists]
+  const parts = [lessonsIntroduction, `<h2 id="lessons">${introductionText.lessons}</h2>`, ...lists]
   return staticDocument({
     section: "course",
     title: introductionText.lessons,

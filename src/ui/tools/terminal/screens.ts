@@ -10,6 +10,7 @@ import { terminalTabs, type TerminalTab } from "../../cluster/engine/terminal-ta
 import { XtermScreen } from "./xterm-screen.ts"
 import { openUrl } from "../actions/open-page.ts"
 
+const fontFamily = "JetBrains Mono Variable"
 const screens = new Map<string, XtermScreen>()
 const searches = new Map<string, () => void>()
 
@@ -18,7 +19,7 @@ export async function screenOf(tab: TerminalTab, session: Session, openSearch: (
   searches.set(tab.id, openSearch)
   const known = screens.get(tab.id)
   if (known) return known
-  await loadFont()
+  await loadLatinFont(fontFamily)
   const waited = screens.get(tab.id)
   if (waited) return waited
   const label = translateMessage("terminal>line", { name: tab.host ?? translateMessage("terminal>laptop") })
@@ -29,11 +30,9 @@ export async function screenOf(tab: TerminalTab, session: Session, openSearch: (
 
 /** A screen for a session without a tab. It has no search. */
 export async function createScreen(session: Session, label: string): Promise<XtermScreen> {
-  await loadFont()
+  await loadLatinFont(fontFamily)
   return newScreen(session, label, () => {})
 }
-
-const loadFont = (): Promise<unknown> => loadLatinFont("JetBrains Mono Variable")
 
 function newScreen(session: Session, label: string, openSearch: () => void): XtermScreen {
   const page = { names: currentNames, choose: setSelection, openUrl, openSearch, leave: returnToLesson }
