@@ -58,6 +58,9 @@ const surroundings = [
     `nodeName: node-1, ${nginx("ports: [{containerPort: 80, hostPort: 8099}]")}`,
     "labels: {role: holder}",
   ),
+  manifest("Pod", "twin-a", `nodeName: node-1, ${nginx()}`, "labels: {role: twin}"),
+  manifest("Pod", "twin-b", `nodeName: node-1, ${nginx()}`, "labels: {role: twin}"),
+  manifest("Pod", "twin-c", `nodeName: node-2, ${nginx()}`, "namespace: other, labels: {role: twin}"),
   manifest(
     "PersistentVolume",
     "small",
@@ -136,6 +139,26 @@ const cases: readonly (readonly [kind: string, name: string, spec: string, expec
       "stopped at scheduled: Pending",
       "✗ topologySpreadConstraints: maxSkew 2, by rack | pods-per-domain: no-such-label",
       "Pod unspreadable: spec.topologySpreadConstraints[1]",
+    ],
+  ],
+  [
+    "Pod",
+    "too-few-domains",
+    `${onNode1}, topologySpreadConstraints: [{maxSkew: 1, minDomains: 5, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {role: twin}}}], ${nginx()}`,
+    [
+      "stopped at scheduled: Pending",
+      "✗ topologySpreadConstraints: maxSkew 1, minDomains 5, by kubernetes.io/hostname | pods-per-domain: control-plane: 0, node-1: 2, node-2: 0",
+      "Pod too-few-domains: spec.topologySpreadConstraints[0]",
+    ],
+  ],
+  [
+    "Pod",
+    "lonely",
+    `${onNode1}, affinity: {podAffinity: {${required}: [{topologyKey: kubernetes.io/hostname, namespaces: [other], labelSelector: {matchLabels: {role: twin}}}]}}, ${nginx()}`,
+    [
+      "stopped at scheduled: Pending",
+      "✗ podAffinity: role=twin, namespace other, by kubernetes.io/hostname | matching-pods: default/twin-a (node-1), default/twin-b (node-1), other/twin-c (node-2)",
+      "Pod lonely: spec.affinity.podAffinity",
     ],
   ],
   [

@@ -64,6 +64,17 @@ test("calls join drawn objects of different workloads", () => {
   expect(callsBetween(cards, objects, connections)).toEqual([{ from: "a", to: "api", isFailing: false }])
 })
 
+test.each([
+  ["a NetworkPolicy blocks it", "ready", { isFailing: true, isBlocked: true }, { isFailing: true, isBlocked: true }],
+  ["the Service has no endpoints", "failed", { isFailing: false }, { isFailing: true }],
+] as const)("a call to a Service fails if %s", (_, look, connection, call) => {
+  const cards = [pod("a", client), card("api", { role: "service", look })]
+  const objects = new Map([["api", { spec: { clusterIP: service } }]])
+  expect(callsBetween(cards, objects, [{ from: client, to: service, ...connection }])).toEqual([
+    { from: "a", to: "api", ...call },
+  ])
+})
+
 test("all Pods of a workload get a gauge if one is busy, or if an autoscaler measures them", () => {
   const objects = [pod("a"), pod("b"), card("hpa", { load: { resource: "cpu", percent: 10, target: 50 } })]
   const loadsAt = (cores: number, scaled: string): readonly unknown[] =>
