@@ -1,10 +1,22 @@
 const kubectlVerbs = "get|describe|logs|explain|api-resources|version|top|events|diff|rollout (status|history)"
 const kubectlReads = new RegExp(`^(kubectl|k) +((-n|--namespace)[ =]\\S+ +)?(${kubectlVerbs})(?!\\S)`)
 const programReads = /^((docker|crictl) (ps|logs|images)|helm (get|list|history|status)|cat|head|ls)(?!\S)/
+
+/** What follows an option for the output file, if the response is not saved. */
+const toNoFile = String.raw`[ =]*(-|/dev/null)(?!\S)`
+/** A group of short options, up to the first one that takes a value. */
+const curlSwitches = "-[ksSiINLfvgq46]*"
 /** A request with a method or a body, or whose response is saved, is taken for a write. */
-const curlReads =
-  /^curl(?!\S)(?!.*\s(-[a-zA-Z]*([XdFTO]|o(?! *(-|\/dev\/null)(?!\S)))|--(request|data|json|form|upload)))/s
-const wgetReads = /^wget(?!.*\s--(method|post))(?=.*\s(-[a-zA-Z]*O *(-|\/dev\/null)|--spider)(?!\S))\s/s
+const curlWrites = [
+  `${curlSwitches}[XdFTO]`,
+  "--(request|data|json|form|upload|remote-name)",
+  `(${curlSwitches}o|--output)(?!${toNoFile})`,
+]
+const curlReads = new RegExp(String.raw`^curl(?!\S)(?!.*\s(${curlWrites.join("|")}))`, "s")
+const wgetReads = new RegExp(
+  String.raw`^wget(?!.*\s--(method|post))(?=.*\s((-[a-zA-Z]*O|--output-document)${toNoFile}|--spider(?!\S)))\s`,
+  "s",
+)
 
 const filters = /^([ef]?grep|tail|sort|uniq|wc|cut|tr|awk|jq|base64|column|less|echo|sleep|true)(?!\S)/
 const editorFilters = /^(sed|yq)(?!\S)(?!.*\s(-[a-zA-Z]*i|--in-?place))/
