@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
+import { mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
 import { expect, onTestFinished, test } from "vitest"
@@ -17,4 +17,7 @@ test("a build replaces its own 404 page, and keeps the user's", () => {
   writeFileSync(join(directory, "404.html"), "own")
   expect(build("third")).toEqual(["third", "own"])
   expect(build("fourth")).toEqual(["fourth", "own"])
+  renameSync(join(directory, "404.html"), join(directory, "missing.html"))
+  symlinkSync("missing.html", join(directory, "404.html"))
+  expect(build("fifth")).toEqual(["fifth", "own"])
 })

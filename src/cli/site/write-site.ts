@@ -21,8 +21,9 @@ type Hashes = ReadonlyMap<string, string>
 export function writeSite(built: SiteFiles, directory: string): void {
   const previous = readHashes(join(directory, manifestName), /^(.*)$/s)
   const notFoundHash = hashOfFile(join(directory, notFoundPath))
+  const isNotFoundOurs = notFoundHash !== undefined && notFoundHash === previous?.get(notFoundPath)
   const site = new Map(built)
-  if (notFoundHash !== undefined && notFoundHash !== previous?.get(notFoundPath)) site.delete(notFoundPath)
+  if (exists(join(directory, notFoundPath)) && !isNotFoundOurs) site.delete(notFoundPath)
   const hashes = new Map([...site].map(([path, content]) => [path, integrityOf(content)]))
   const conflicts = findConflicts(directory, hashes, previous)
   if (conflicts.length > 0)
