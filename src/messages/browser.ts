@@ -44,7 +44,8 @@ export const browser = {
   proceed: "Proceed to {{host}} (unsafe)",
   hint: {
     hostsFile: "The internet is not simulated. If this is the host of an Ingress, point it at the ingress controller:",
-    noInternet: "The internet is not simulated, so most public names have no address here.",
+    noInternet:
+      "The internet is not simulated. To use this name for a Gateway or a LoadBalancer Service, add the name and that object's external IP to /etc/hosts.",
     localhost:
       "localhost is your laptop, and no program or container is listening on this port. For a Docker container, docker ps --all shows whether it runs and which ports it publishes. For a Service, use kubectl port-forward. For a LoadBalancer, a NodePort or an Ingress, you can also run:",
     nothingListens:
