@@ -19,7 +19,7 @@ test("a first-time visitor sees the shop, leaves the lesson, returns, deletes a 
   await expect(shop(page)).toContainText("Brass orrery")
   await expect(page.getByTestId("terminal")).toBeHidden()
   const downloads = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name))
-  expect(downloads.filter((url) => /inter-(latin|greek|cyrillic)/.test(url))).toEqual([
+  expect(downloads.filter((url) => /\/inter-(?!extra)/.test(url))).toEqual([
     expect.stringContaining("inter-latin-wght"),
   ])
   await clickControl(page, "go-sandbox")

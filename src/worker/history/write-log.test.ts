@@ -38,23 +38,25 @@ describe.each([
   ["that has watched the commands", watching],
   ["that replays them", replayed],
 ])("a log %s", (_, log) => {
+  // An input without any effect has no record until a replay completes the log.
+  const extentOf = (input) => log.of(input)?.extent ?? "nothing"
+
   test("knows what each command has written", () => {
     expect(log.of(read)).toEqual({ extent: "nothing", deletedObjects: new Set() })
     expect(log.of(created)).toMatchObject({ extent: "change", object: "configmaps/default/a" })
   })
 
   test("credits a file to the save in the editor, not to the command that opened it", () => {
-    expect(log.of(opened)?.extent).not.toBe("draft")
-    expect(log.of(saved)?.extent).toBe("draft")
+    expect([extentOf(opened), extentOf(saved)]).toEqual(["nothing", "draft"])
   })
 
   test("credits a write to the line that completes a command", () => {
-    expect(log.of(begun)?.extent).not.toBe("change")
+    expect(extentOf(begun)).toBe("nothing")
     expect(log.of(continued)).toEqual({ extent: "change", deletedObjects: new Set(["configmaps/default/a"]) })
   })
 
   test("ignores other inputs, and what was written before the scenario", () => {
     expect(log.of(start)).toBeUndefined()
-    expect(log.of(beforeScenario)?.object).toBeUndefined()
+    expect(extentOf(beforeScenario)).toBe("nothing")
   })
 })

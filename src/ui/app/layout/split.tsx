@@ -14,7 +14,7 @@ function drawerShare(): number {
   return settings.getState().isEditorEnlarged ? 0.2 : 0.58
 }
 
-/** On a laptop, ten rows of the terminal. Troubleshooting gets more, and the sandbox gives one to its timeline. */
+/** On a laptop, ten rows of the terminal. Troubleshooting gets more, and the sandbox gives one row to its timeline. */
 function dockShare(): number {
   if (isArrangedFor("scenario")) return 0.4
   return isArrangedFor("sandbox") ? 0.29 : 0.32
