@@ -1,5 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { plus, seconds } from "../../core/base/time.ts"
+import type { Input } from "../../core/sim/recording.ts"
+import type { Body } from "../../core/sim/types.ts"
 import { scenarioRunnerOf, terminalAt } from "../../world/cluster/hosts.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
 import { openHistory, runTo } from "../fixtures/history.ts"
@@ -12,12 +14,12 @@ const watching = new WriteLog(history, soon)
 watching.observe(history.local)
 await runTo(history, seconds(30))
 
-async function send(body, to = terminalAt(undefined, history.local.kernel.hosts, topology)) {
-  const input = history.input(to, body)
+async function send(body: object, to = terminalAt(undefined, history.local.kernel.hosts, topology)!) {
+  const input = history.input(to, body as Body)
   await runTo(history, plus(history.now, seconds(3)))
   return input
 }
-const enter = (line) => send({ type: "terminal/line", run: line, line, shell: "1" })
+const enter = (line: string) => send({ type: "terminal/line", run: line, line, shell: "1" })
 
 const beforeScenario = await enter("kubectl create namespace early")
 const script = { goals: [{ name: "goal", expect: "false" }] }
@@ -39,7 +41,7 @@ describe.each([
   ["that replays them", replayed],
 ])("a log %s", (_, log) => {
   // An input without any effect has no record until a replay completes the log.
-  const extentOf = (input) => log.of(input)?.extent ?? "nothing"
+  const extentOf = (input: Input) => log.of(input)?.extent ?? "nothing"
 
   test("knows what each command has written", () => {
     expect(log.of(read)).toEqual({ extent: "nothing", deletedObjects: new Set() })

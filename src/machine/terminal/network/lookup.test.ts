@@ -1,12 +1,17 @@
 import { expect, test } from "vitest"
-import { resolve } from "./effects.ts"
+import type { KernelRequest } from "../../../core/sim/flows.ts"
+import type { Effect } from "../effects.ts"
+import { resolve, type NetworkEffect } from "./effects.ts"
 
 const resolvConf = "nameserver 10.96.0.10\nsearch svc.local local\noptions ndots:1\n"
 
+const glibc = { hasMusl: false, usesLibc: true }
+const musl = { hasMusl: true, usesLibc: true }
+
 /** The names that a lookup asks for, when only `web.default.svc.local` exists. */
-function namesAsked(host, { hasMusl, usesLibc }) {
-  const names = []
-  function resultOf(effect) {
+function namesAsked(host: string, { hasMusl, usesLibc }: typeof glibc) {
+  const names: string[] = []
+  function resultOf(effect: Effect | NetworkEffect | KernelRequest) {
     if (effect.type === "file") return resolvConf
     if (effect.type === "has musl") return hasMusl
     if (effect.type === "now") return 0
@@ -19,9 +24,6 @@ function namesAsked(host, { hasMusl, usesLibc }) {
   for (let step = lookup.next(); !step.done; step = lookup.next(resultOf(step.value)));
   return names
 }
-
-const glibc = { hasMusl: false, usesLibc: true }
-const musl = { hasMusl: true, usesLibc: true }
 
 test("glibc tries the search domains after a name with enough dots, and stops at the first that exists", () => {
   expect(namesAsked("web.default", glibc)).toEqual(["web.default", "web.default.svc.local"])

@@ -12,7 +12,7 @@ import { RequestsView } from "./requests-view.tsx"
 
 setUpComponents()
 
-const request = (title, origin = "command") => ({
+const request = (title: string, origin = "command") => ({
   id: title,
   at: seconds(90),
   origin,
@@ -29,17 +29,18 @@ beforeEach(() => {
 })
 
 /** Opens the view on a worker whose list is `first`, and changes with each search as `afterSearch` says. */
-async function open(first, afterSearch = {}) {
+async function open(first: object, afterSearch: Record<string, object> = {}) {
   const engine = new FakeEngine()
   let listed = { type: "requests", requests: [], path: undefined, canSearch: false, since: 0, ...first }
-  engine.answer = ({ search }) => (listed = { ...listed, ...afterSearch[search] })
+  const queries = () => engine.requests.filter((each) => each.type === "requests")
+  engine.answer = () => (listed = { ...listed, ...afterSearch[queries().at(-1)?.search ?? ""] })
   connect(engine.handle)
   const view = await act(async () => render(<RequestsView />))
-  return { ...view, engine, searches: () => engine.requests.flatMap(({ search }) => search ?? []) }
+  return { ...view, queries, searches: () => queries().flatMap(({ search }) => search ?? []) }
 }
 
 const titles = () => textsAt("tbody button")
-const click = (name) => userEvent.click(screen.getByRole("button", { name }))
+const click = (name: string) => userEvent.click(screen.getByRole("button", { name }))
 
 test("searches the recent past by itself, and further back on request until the start", async () => {
   const [recent, old] = [request("GET web/new"), request("GET web/old")]
@@ -68,9 +69,9 @@ test("lists the learner's own requests first, and the others by their sender", a
 })
 
 test("lists every request if none is the learner's, and asks for the path of a chosen one", async () => {
-  const { engine } = await open({ requests: [request("GET /healthz", "probe")] })
+  const { queries } = await open({ requests: [request("GET /healthz", "probe")] })
   await click("GET /healthz")
-  expect(engine.requests.at(-1)).toMatchObject({ choice: { id: "GET /healthz", at: seconds(90) } })
+  expect(queries().at(-1)).toMatchObject({ choice: { id: "GET /healthz", at: seconds(90) } })
 })
 
 test("says that a request which was asked for does not exist", async () => {
@@ -80,8 +81,8 @@ test("says that a request which was asked for does not exist", async () => {
 })
 
 test("stops the capture of all requests when it closes", async () => {
-  const { engine, unmount } = await open({})
-  expect(engine.requests.filter(({ close }) => close)).toEqual([])
+  const { queries, unmount } = await open({})
+  expect(queries().filter(({ close }) => close)).toEqual([])
   unmount()
-  expect(engine.requests.at(-1)).toMatchObject({ type: "requests", close: true })
+  expect(queries().at(-1)).toMatchObject({ type: "requests", close: true })
 })
