@@ -64,6 +64,10 @@ test.each([
   ["owner + on () hits_total", "found duplicate series for the match group {} on the right hand-side"],
   ["limitk(1, up)", 'the experimental function "limitk" is not simulated'],
   ["histogram_sum(up)", 'function "histogram_sum" needs native histograms'],
+  ["integral(up[5m])", 'the experimental function "integral" is not simulated'],
+  ["up bitand 1", 'the bitwise operator "bitand" is not simulated'],
+  ["up BITOR up", 'the bitwise operator "bitor" is not simulated'],
+  ["1 bitxor 2", 'the bitwise operator "bitxor" is not simulated'],
   ["up[1m * 2]", 'the duration expression "1m * 2" is not simulated'],
   ["vector(1)[1y:1ms]", "too many samples"],
 ])("%j is refused", (query, message) => expect(answer(query)).toContain(message))

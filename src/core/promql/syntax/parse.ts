@@ -208,6 +208,7 @@ class Converter {
     if (symbol.name.startsWith("Trim")) {
       throw new QueryError(`operator "${op}" needs native histograms, which are not simulated`, symbol)
     }
+    if (symbol.name.startsWith("Bit")) throw new QueryError(`the bitwise operator "${op}" is not simulated`, symbol)
     const fill = node.getChild("FillModifier")?.firstChild?.firstChild
     if (fill) throw this.#modifierNotSimulated(fill)
     const [keyword, names, group, copied] = childrenOf(node.getChild("MatchingModifierClause"))
