@@ -3,18 +3,18 @@ const kubectlReads = new RegExp(`^(kubectl|k) +((-n|--namespace)[ =]\\S+ +)?(${k
 const programReads = /^((docker|crictl) (ps|logs|images)|helm (get|list|history|status)|cat|head|ls)(?!\S)/
 
 /** What follows an option for the output file, if the response is not saved. */
-const toNoFile = String.raw`[ =]*(-|/dev/null)(?!\S)`
+const stdoutOrNull = String.raw`[ =]*(-|/dev/null)(?!\S)`
 /** A group of short options, up to the first one that takes a value. */
 const curlSwitches = "-[ksSiINLfvgq46]*"
 /** A request with a method or a body, or whose response is saved, is taken for a write. */
 const curlWrites = [
   `${curlSwitches}[XdFTO]`,
   "--(request|data|json|form|upload|remote-name)",
-  `(${curlSwitches}o|--output)(?!${toNoFile})`,
+  `(${curlSwitches}o|--output)(?!${stdoutOrNull})`,
 ]
 const curlReads = new RegExp(String.raw`^curl(?!\S)(?!.*\s(${curlWrites.join("|")}))`, "s")
 const wgetReads = new RegExp(
-  String.raw`^wget(?!.*\s--(method|post))(?=.*\s((-[a-zA-Z]*O|--output-document)${toNoFile}|--spider(?!\S)))\s`,
+  String.raw`^wget(?!.*\s--(method|post))(?=.*\s((-[a-zA-Z]*O|--output-document)${stdoutOrNull}|--spider(?!\S)))\s`,
   "s",
 )
 
