@@ -6,7 +6,7 @@ import { expect, onTestFinished, test } from "vitest"
 import { createCluster } from "../src/library/cluster.ts"
 import { download } from "../src/ui/tools/terminal/download.ts"
 
-test("helm adds, searches, updates and installs from a repository on the web", async () => {
+test("helm adds, searches, updates and installs from a repository on the web @slow", async () => {
   const served = new Map<string, Buffer>()
   const server = createServer(
     ({ url = "" }, response) => void response.writeHead(served.has(url) ? 200 : 404).end(served.get(url)),

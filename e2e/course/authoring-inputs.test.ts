@@ -24,7 +24,7 @@ test("a run is not given up before its goal's deadline", () => {
   expect(runTimeoutOf(read(input("two-hour-goal.yaml")).scenario.script)).toBe(minutes(180))
 })
 
-test("a task shows the value of a parameter, and leaves a Helm template alone", () => {
+test("a task shows the value of a parameter, and leaves a Helm template alone @slow", () => {
   const { scenario, warnings } = read(input("midterm.yaml").replace("name: api", "name: {{ .Release.Name }}"))
   expect(warnings).toEqual([])
   const cluster = boot(scenario.topology)

@@ -20,6 +20,6 @@ test.each(coreLessons)("every task of %s has a solution", (folder) => {
 // The project takes as long as several lessons.
 const short = coreLessons.slice(0, -1)
 
-test.each(casesOfTurn(short, 2, seed))("having every step done finishes %s", { timeout: 60_000 }, (folder) => {
+test.each(casesOfTurn(short, 2, seed))("having every step done finishes %s @slow", { timeout: 60_000 }, (folder) => {
   expect(doEveryStep(builtinLesson(folder))).toBe("")
 })

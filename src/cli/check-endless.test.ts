@@ -78,7 +78,7 @@ const scenarioWith = (spec: object): string =>
     spec: { title: "Loop", minutes: 1, goals: [{ name: "never", within: "2m", expect: "false" }], ...spec },
   })
 
-test("the checks of a scenario and of its course name the command of a step", async () => {
+test("the checks of a scenario and of its course name the command of a step @slow", async () => {
   const folder = folderOf({
     "index.yaml": "id: c\ntitle: C\ntracks: [{title: T, items: [loop.yaml]}]\n",
     "loop.yaml": scenarioWith({ timeline: [{ name: "spin", at: "1s", do: { run: "cat /dev/zero > /dev/null" } }] }),

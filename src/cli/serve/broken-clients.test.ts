@@ -212,7 +212,7 @@ it("closes connections beyond the limit", async () => {
   await nothingLeft()
 })
 
-it("returns 408 for a body that never ends", async () => {
+it("returns 408 for a body that never ends @slow", async () => {
   await shortenTimeouts()
   const socket = await dial()
   socket.write(head("POST", configMaps, "Content-Type: application/json", "Content-Length: 100") + '{"meta')
@@ -220,7 +220,7 @@ it("returns 408 for a body that never ends", async () => {
   await nothingLeft()
 })
 
-it("returns 408, 431 and 400 for unfinished, oversized and malformed headers", async () => {
+it("returns 408, 431 and 400 for unfinished, oversized and malformed headers @slow", async () => {
   await shortenTimeouts()
   const [late, long, garbage] = [await dial(), await dial(), await dial()]
   late.write("GET /readyz HTTP/1.1\r\nHost: x\r\n")
@@ -232,7 +232,7 @@ it("returns 408, 431 and 400 for unfinished, oversized and malformed headers", a
   await nothingLeft()
 })
 
-it("drops connections that never complete a TLS handshake", async () => {
+it("drops connections that never complete a TLS handshake @slow", async () => {
   await shortenTimeouts()
   const [silent, garbage, plain] = [0, 0, 0].map(() =>
     connectPlainly(serving.port, "127.0.0.1").on("error", () => {}),

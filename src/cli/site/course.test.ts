@@ -97,7 +97,7 @@ test("a SCORM package lists its files, is reproducible and overwrites only an ea
   expect(() => writePackage(files, join(directory, "intro/lesson.md"))).toThrow("refusing to overwrite")
 })
 
-test("an experiment in a syllabus is warned about, with the directive to use instead", () => {
+test("an experiment in a syllabus is warned about, with the directive to use instead @slow", () => {
   const directory = newCourse()
   writeFileSync(join(directory, "index.yaml"), "tracks: [{title: Week 1, items: [period.yaml]}]")
   const spec = { cluster: { profile: 3 }, experiment: { duration: "10s" } }

@@ -64,7 +64,7 @@ test("the shop counts exactly the requests that it gets, and a deleted Pod's ser
   expect(valuesOf(cluster, 'http_requests_total{app="shop-web", code="200"}')).toEqual([0, 0, 0])
 })
 
-test("a release that fails some requests passes its probes, and reaches Alertmanager within three minutes", () => {
+test("a release that fails some requests passes its probes, and reaches Alertmanager within three minutes @slow", () => {
   const cluster = shop.fork()
   cluster.sendToRunner({
     type: "play/start",

@@ -93,7 +93,7 @@ test.each([
   [", attempts: 2, counts: last", [one, two, three], 1, "the last attempt counts, which is number 2"],
   [", counts: first", [one, two, three], 2, "the limit is 1"],
   [", debrief: never", [two, take(3, "ab", { hintDebt: 1 })], 2, "before a rewind, at a cost of 1"],
-])("the home and the sheet agree on {path: drill.yaml%s}", async (terms, runs, points, note) => {
+])("the home and the sheet agree on {path: drill.yaml%s} @slow", async (terms, runs, points, note) => {
   const library = courseWith(`path: drill.yaml${terms}`)
   const file = fileOf(library, runs)
   expect(Object.values(file.results ?? {})).toMatchObject([{ points }])
@@ -169,14 +169,14 @@ test("handing in warns about an attempt with points whose cluster was deleted", 
   expect(warned({ ...two.cluster, saved: { version: 99 } as never })).toEqual([])
 })
 
-test("the attempts in two browsers are numbered together", async () => {
+test("the attempts in two browsers are numbered together @slow", async () => {
   const library = courseWith("path: drill.yaml, attempts: 1")
   const files = [two, { ...three, record: { ...three.record, number: 1 } }].map((run) => fileOf(library, [run]))
   const first = fileOf(library, [one])
   expect(await rowOf(library, ...files, first)).toMatchObject({ work: [{ points: 2 }] })
 })
 
-test("what is done in a cluster after a later run has replaced its attempt earns nothing", async () => {
+test("what is done in a cluster after a later run has replaced its attempt earns nothing @slow", async () => {
   const library = courseWith("path: drill.yaml")
   const { cluster, record } = take(1, "ab")
   const inputs = cluster.saved.branches[0]!.inputs.slice(0, 2)

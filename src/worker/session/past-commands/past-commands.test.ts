@@ -123,7 +123,7 @@ describe("in the sandbox", () => {
     expect(resultOf(run)).toEqual({ run, text, exit: 0, copiedAt: undefined })
   })
 
-  test("a shell keeps its directory and variables, also when a later command starts a branch", async () => {
+  test("a shell keeps its directory and variables, also when a later command starts a branch @slow", async () => {
     await type("cd notes; export WHO=me; alias say=echo")
     await goTo(70)
     expect((await type("say $WHO $PWD")).text).toBe("me /home/learner/notes\n")
@@ -132,7 +132,7 @@ describe("in the sandbox", () => {
     expect([branch, resultOf(run).text]).toEqual([2, "me\n"])
   })
 
-  test("a command of the present goes on after a visit to the past", async () => {
+  test("a command of the present goes on after a visit to the past @slow", async () => {
     await goTo(100)
     const { run } = await type("ssh node-1")
     await play(1)

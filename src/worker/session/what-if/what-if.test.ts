@@ -164,7 +164,7 @@ test("lines up the runs of an experiment whose setup now takes longer @slow", as
   expect(after).toEqual(before)
 })
 
-test("refuses an invalid text or one branch too many, and changes nothing", async () => {
+test("refuses an invalid text or one branch too many, and changes nothing @slow", async () => {
   const page = await clusterAfter(run("kubectl apply -f -", manifest), until(65))
   const before = await page.record()
   for (const [text, expected] of [

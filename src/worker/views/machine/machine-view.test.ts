@@ -129,7 +129,7 @@ test("a kubelet's flag overrides its file, which then needs no restart", () => {
   expect(look("node-1/kubelet").files[0]!.use).toBe("read")
 })
 
-test("a kubelet behind a load balancer calls HAProxy", () => {
+test("a kubelet behind a load balancer calls HAProxy @slow", () => {
   const { look } = open({ provider: "bare-metal", controlPlanes: 3 })
   expect(look("node-1/kubelet").calls).toContainEqual({ to: "load-balancer/haproxy", isWorking: true })
 })
