@@ -15,6 +15,12 @@ export function scrollIntoView(element: HTMLElement | null): void {
   scrollToTarget(element)
 }
 
+/** Scrolls at the reader's request. The element that was last brought into view no longer pulls the scroller back. */
+export function scrollForReader(scroller: Element, pixels: number): void {
+  targets.delete(scroller)
+  scroller.scrollBy({ top: pixels })
+}
+
 function scrollToTarget(element: HTMLElement | null): void {
   const scroll = (): void => {
     const scroller = element?.closest("[data-scroller]")

@@ -1,5 +1,6 @@
 import { ArrowDown } from "lucide-react"
 import { useRef, type ReactNode } from "react"
+import { scrollForReader } from "../../platform/scroll.ts"
 import { useText } from "../../widgets/text.ts"
 import { useOverflow } from "../../widgets/use-overflow.ts"
 
@@ -11,7 +12,7 @@ export function ReadingArea({ children }: { readonly children: ReactNode }): Rea
   const edge = useRef<HTMLDivElement>(null)
   const readOn = (): void => {
     const shownPixels = edge.current?.offsetTop ?? 0
-    area.current?.scrollBy({ top: Math.max(shownPixels - 60, shownPixels * 0.6) })
+    if (area.current) scrollForReader(area.current, Math.max(shownPixels - 60, shownPixels * 0.6))
   }
   return (
     <div className="reading-area relative flex min-h-0 flex-col" data-has-more={after || undefined}>
