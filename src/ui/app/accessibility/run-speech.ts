@@ -31,9 +31,10 @@ export function briefingOf({ title, goals, taskList }: ScenarioRunView, now: num
   const open = goals.filter(({ decidedAt }) => decidedAt === undefined)
   return [
     title,
-    ...open.map(({ name, title: own, mode, openedAt, within }) => {
+    // A goal that has not opened yet has all its time. The run's first frame can arrive before any goal has opened.
+    ...open.map(({ name, title: own, mode, openedAt = now, within }) => {
       const goal = goalTitle(name, own)
-      return mode === "Eventually" && openedAt !== undefined && within !== undefined
+      return mode === "Eventually" && within !== undefined
         ? t("run>timedGoal", { goal, count: minutesUntil(openedAt + within) })
         : t("run>goal", { goal })
     }),
