@@ -1,6 +1,6 @@
 // The set-up of a component test: the page's messages, and the parts of a browser that jsdom lacks.
 import { cleanup } from "@testing-library/react"
-import { afterEach, beforeEach, vi } from "vitest"
+import { afterAll, afterEach, beforeEach, vi } from "vitest"
 import { openCatalogue } from "../../messages/catalogue.ts"
 
 // Some components add their own messages as they load, so a test imports this module before them.
@@ -14,8 +14,23 @@ class IdleObserver {
   disconnect(): void {}
 }
 
+/** The page polls the engine for ever. Node's timers outlive jsdom's window, and would fail for lack of its globals. */
+function endTimersWithFile(): void {
+  const setNodeTimeout = setTimeout
+  let hasEnded = false
+  vi.stubGlobal("setTimeout", (action: (...args: unknown[]) => void, millis?: number, ...args: unknown[]) =>
+    setNodeTimeout(() => {
+      if (!hasEnded) action(...args)
+    }, millis),
+  )
+  afterAll(() => {
+    hasEnded = true
+  })
+}
+
 /** Call it once, at the top of a test file. */
 export function setUpComponents(): void {
+  endTimersWithFile()
   vi.stubGlobal("IS_REACT_ACT_ENVIRONMENT", true)
   vi.stubGlobal("ResizeObserver", IdleObserver)
   vi.stubGlobal("IntersectionObserver", IdleObserver)
