@@ -14,8 +14,11 @@ class IdleObserver {
   disconnect(): void {}
 }
 
-/** The page polls the engine for ever. Node's timers outlive jsdom's window, and would fail for lack of its globals. */
-function endTimersWithFile(): void {
+/**
+ * Skips `setTimeout` callbacks after the file's last test. The page polls the engine for ever, and a timer that outlives
+ * jsdom's window would fail for lack of its globals.
+ */
+function skipLateTimers(): void {
   const setNodeTimeout = setTimeout
   let hasEnded = false
   vi.stubGlobal("setTimeout", (action: (...args: unknown[]) => void, millis?: number, ...args: unknown[]) =>
@@ -30,7 +33,7 @@ function endTimersWithFile(): void {
 
 /** Call it once, at the top of a test file. */
 export function setUpComponents(): void {
-  endTimersWithFile()
+  skipLateTimers()
   vi.stubGlobal("IS_REACT_ACT_ENVIRONMENT", true)
   vi.stubGlobal("ResizeObserver", IdleObserver)
   vi.stubGlobal("IntersectionObserver", IdleObserver)

@@ -11,7 +11,7 @@ const now = minutes(10)
 
 test.each([
   ["that has not opened yet", {}, ["Goal, within 3 minutes: Noticed"]],
-  ["that has been open for a while", { openedAt: minutes(8) }, ["Goal, within one minute: Noticed"]],
+  ["that has been open for a while", { openedAt: minutes(9) }, ["Goal, within 2 minutes: Noticed"]],
   ["without a time limit", { openedAt: now, within: undefined }, ["Goal: Noticed"]],
   ["that must hold all the time", { openedAt: now, mode: "Always" }, ["Goal: Noticed"]],
   ["that is decided", { openedAt: minutes(8), decidedAt: now }, []],

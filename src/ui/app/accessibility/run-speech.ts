@@ -24,7 +24,7 @@ function speakFirst(lines: readonly string[]): void {
   setTimeout(() => region.remove(), keptMillis)
 }
 
-/** An exam's time left, or a scenario's title and open goals. */
+/** An exam's time left, or a scenario's title and undecided goals. */
 export function briefingOf({ title, goals, taskList }: ScenarioRunView, now: number): readonly string[] {
   const minutesUntil = (time: number): number => Math.max(1, Math.round((time - now) / minutes(1)))
   if (taskList) return taskList.deadline === never ? [] : [t("run>left", { count: minutesUntil(taskList.deadline) })]
