@@ -188,7 +188,7 @@ export default {
     skipAnalysisNotInRules: true,
     doNotFollow: { path: "node_modules" },
     // Test output, which includes a built site, and users' programs.
-    exclude: { path: "^e2e/output/|^e2e/compat/(0472ffac|709eb452|03a42e12|dbe7d2bd)/" },
+    exclude: { path: "^e2e/output/|^e2e/compat/(0472ffac|709eb452|03a42e12|dbe7d2bd|2213c825)/" },
     // Import directions hold for types too. TypeScript 7 has no compiler API yet, so swc reads the files.
     parser: "swc",
     tsPreCompilationDeps: true,
