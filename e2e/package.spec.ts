@@ -77,6 +77,7 @@ for (const [version, commit] of [
   ["0.3.0", "709eb452"],
   ["0.4.0", "03a42e12"],
   ["0.5.0", "dbe7d2bd"],
+  ["0.6.0", "2213c825"],
 ])
   test(`a program of ${version} works with the installed package @slow`, () => {
     cpSync(`e2e/compat/${commit}/library/program.mjs`, join(project, `${commit}.mjs`))

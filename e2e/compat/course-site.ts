@@ -12,6 +12,16 @@ export function serveFixtures(folder: string, path: string, course: Library): Pr
   return serve(() => files)
 }
 
+/** Checks that the built-in site has the page of each line of `list`, and the site of `course` those of the answers. */
+export function expectAddresses(list: string, course: Library): void {
+  const site = readSite(testSiteDirectory)
+  const addresses = list.trimEnd().split("\n")
+  const pages = [...new Set(addresses.map((address) => address.replace(/#.*/, "")))]
+  expect(pages.filter((path) => !site.has(path))).toEqual([])
+  const ofCourse = withCourse(site, course)
+  expect(pages.filter((path) => path.startsWith("answers/") && !ofCourse.has(path))).toEqual([])
+}
+
 export interface CourseHome {
   readonly student: string
   readonly done: string

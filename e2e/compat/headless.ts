@@ -36,6 +36,12 @@ export function openBranch(recording: string, branch: number): Promise<FakePage>
   return openUnchanged({ type: "saved", saved: { ...saved, branch } })
 }
 
+/** Opens the cluster of one activity in a hand-in file. */
+export function openHandedIn(handIn: string, activity: string): Promise<FakePage> {
+  const clusters: readonly { activity: string; saved: unknown }[] = JSON.parse(handIn).clusters
+  return openUnchanged({ type: "saved", saved: clusters.find((each) => each.activity === activity)?.saved })
+}
+
 export async function expectValues(page: FakePage, expected: Readonly<Record<string, unknown>>): Promise<void> {
   const values: Record<string, unknown> = {}
   for (const expression of Object.keys(expected)) values[expression] = await evaluate(page, expression)

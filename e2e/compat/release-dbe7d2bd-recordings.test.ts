@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import type { Source } from "../../src/worker/protocol/time.ts"
-import { evaluate, expectValues, openBranch, openUnchanged } from "./headless.ts"
+import { evaluate, expectValues, openBranch, openHandedIn, openUnchanged } from "./headless.ts"
 import { browserStorage, fixture } from "./release-dbe7d2bd.ts"
 
 const recording = fixture("recording-what-if.json")
@@ -27,11 +27,7 @@ test("the first branch has the Pod that it quotes, and more failed requests than
 })
 
 test("results/student.hand-in.json: the incident's cause keeps its commit id @slow", async () => {
-  const clusters: readonly { activity: string; saved: unknown }[] = JSON.parse(
-    fixture("results/student.hand-in.json"),
-  ).clusters
-  const saved = clusters.find(({ activity }) => activity === "scenario/incident-b1-35151287")?.saved
-  await expectValues(await openUnchanged({ type: "saved", saved }), {
+  await expectValues(await openHandedIn(fixture("results/student.hand-in.json"), "scenario/incident-b1-35151287"), {
     "gitHead('outlet', 'f6bd202').subject": "Bring the manifests in line with staging",
   })
 })

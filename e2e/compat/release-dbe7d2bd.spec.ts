@@ -2,14 +2,11 @@
 import { pathToFileURL } from "node:url"
 import { expect, test, type FrameLocator, type Locator, type Page } from "@playwright/test"
 import { readCourse } from "../../src/cli/site/course.ts"
-import { readSite } from "../../src/tooling/site/files.ts"
-import { withCourse } from "../../src/tooling/site/replace-course.ts"
 import { skipSlowMotion } from "../support/engine-driver.ts"
 import { closeServers } from "../support/hosting.ts"
 import { clickControl, holdRequests } from "../support/page.ts"
-import { testSiteDirectory } from "../support/test-site.ts"
 import { timeout } from "../support/timeout.ts"
-import { expectHome, serveFixtures, type CourseHome } from "./course-site.ts"
+import { expectAddresses, expectHome, serveFixtures, type CourseHome } from "./course-site.ts"
 import { openWithStorage } from "./open-with-storage.ts"
 import { browserStorage, fixture, fixturePath } from "./release-dbe7d2bd.ts"
 
@@ -50,12 +47,7 @@ async function expectSixClusters(page: Page, site: string): Promise<void> {
 }
 
 test("addresses.txt: each address has its page, and the course has the answers @slow", () => {
-  const site = readSite(testSiteDirectory)
-  const addresses = fixture("addresses.txt").trimEnd().split("\n")
-  const pages = [...new Set(addresses.map((address) => address.replace(/#.*/, "")))]
-  expect(pages.filter((path) => !site.has(path))).toEqual([])
-  const ofCourse = withCourse(site, course)
-  expect(pages.filter((path) => path.startsWith("answers/") && !ofCourse.has(path))).toEqual([])
+  expectAddresses(fixture("addresses.txt"), course)
 })
 
 test('the link of a "What if?" opens the comparison of its branches @slow', async ({ page }) => {
