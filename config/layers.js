@@ -38,7 +38,7 @@ export const layers = {
     ["scenarios"],
     ["cluster"],
     ["history"],
-    ["changes", "figures"],
+    ["changes", "figures", "secrets"],
     ["scenes"],
     ["experiments", "swarm"],
   ],

@@ -3,7 +3,6 @@ import { testStart } from "../worker/session/start-test/test-start.ts"
 import { testStartOf } from "./start-report.ts"
 
 vi.mock("../worker/session/start-test/test-start.ts", () => ({ testStart: vi.fn() }))
-vi.mock("./manifests.ts", () => ({ manifestProblems: (name: string) => [`${name} is invalid`] }))
 
 /** Joined with `---`, their lines are 1 to 2, 4 to 6, and 8. */
 const files = [
@@ -13,25 +12,34 @@ const files = [
 ]
 
 function startWith(report: object) {
-  const empty = { isValid: true, observations: [], findings: [], tracks: [], assumptions: [], notices: [] }
+  const empty = { objects: 1, observations: [], findings: [], tracks: [], assumptions: [], notices: [] }
   vi.mocked(testStart).mockReturnValue([{ ok: true, value: { ...empty, ...report } }] as never)
   return testStartOf(files)
 }
 
 test("a line of the joined text is traced back to its file", () => {
-  const { problems } = startWith({ notices: [2, 3, 4, 6, 8].map((line) => ({ line, text: "x" })) })
-  expect(problems).toEqual(["a:2: x", "a:3: x", "b:1: x", "b:3: x", "c:1: x"])
+  const { verdict } = startWith({ notices: [2, 3, 4, 6, 8].map((line) => ({ line, text: "x" })) })
+  expect(verdict.split("\n")).toEqual(["a:2: x", "a:3: x", "b:1: x", "b:3: x", "c:1: x"])
   expect(testStart).toHaveBeenLastCalledWith("1\n2\n---\n1\n2\n3\n---\n1")
 })
 
-test("the errors of each file are listed only if the text is invalid", () => {
-  expect(startWith({})).toMatchObject({ problems: [], paragraphs: [] })
-  expect(startWith({ isValid: false }).problems).toEqual(["a is invalid", "b is invalid", "c is invalid"])
+const stopped = { label: "web", gates: [{ name: "lesson:Image", state: "stopped", sentences: [] }] }
+const suspect = { label: "web", gates: [{ name: "lesson:Image", state: "passed", isSuspect: true, sentences: [] }] }
+
+test.each([
+  ["started", {}],
+  ["started", { findings: [{ isCertain: false, track: suspect }] }],
+  ["stopped", { findings: [{ isCertain: false, track: stopped }] }],
+  ["fault", { findings: [{ isCertain: true, track: stopped }], notices: [{ line: 1, text: "A template." }] }],
+  ["refused", { notices: [{ line: 1, text: "A template." }] }],
+  ["refused", { objects: 0 }],
+])("the outcome is %s for %j", (outcome, report) => {
+  expect(startWith(report).outcome).toBe(outcome)
 })
 
 test("a finding says whether it is certain, and where it is", () => {
   const track = { label: "web", gates: [{ name: "lesson:Image", state: "stopped", sentences: ["No image."] }] }
-  const { paragraphs, json } = startWith({
+  const { findings, paths, json } = startWith({
     observations: [{ line: 1, text: "ErrImagePull" }],
     findings: [
       { line: 5, isCertain: true, track },
@@ -39,7 +47,7 @@ test("a finding says whether it is certain, and where it is", () => {
     ],
     tracks: [track],
   })
-  expect(paragraphs).toEqual([
+  expect([...findings, ...paths].filter((lines) => lines.length > 0)).toEqual([
     ["a:1: your cluster reports: ErrImagePull"],
     ["b:2: fault: No image."],
     ["possible fault: No image."],

@@ -1,23 +1,29 @@
 // The first part of `orrery test`, as text and as JSON, with each line traced back to its file.
 import { openCatalogue } from "../messages/catalogue.ts"
+import { translateMessage } from "../messages/format.ts"
 import { evidenceLines, sentencesText, trackText, wordsText } from "../messages/path-text.ts"
+import { verdictOf } from "../messages/test-verdict.ts"
 import { focusOf, type Track } from "../teaching/path/contract.ts"
-import { rankedFor, type Finding, type StartReport } from "../worker/protocol/start-test.ts"
+import { rankedFor, stopsAnywhere, type Finding, type StartReport } from "../worker/protocol/start-test.ts"
 import { testStart } from "../worker/session/start-test/test-start.ts"
 import type { ManifestFile } from "./application-files.ts"
-import { manifestProblems } from "./manifests.ts"
 
 interface Place {
   readonly file: string
   readonly line: number
 }
 
-interface StartOfFiles {
-  readonly paragraphs: readonly (readonly string[])[]
+export type Paragraphs = readonly (readonly string[])[]
+
+export interface StartOfFiles {
+  /** "stopped" is for a fault that depends on an assumption. "refused" is for a text that is unreadable or too large. */
+  readonly outcome: "started" | "stopped" | "fault" | "refused"
+  /** The outcome in a sentence, or the reasons for a refusal. */
+  readonly verdict: string
+  readonly findings: Paragraphs
+  readonly paths: Paragraphs
   readonly assumptions: readonly string[]
   readonly json: object
-  /** The errors for which a server would refuse the files, with their positions. */
-  readonly problems: readonly string[]
 }
 
 export function testStartOf(files: readonly ManifestFile[]): StartOfFiles {
@@ -25,19 +31,28 @@ export function testStartOf(files: readonly ManifestFile[]): StartOfFiles {
   const result = [...testStart(files.map(({ text }) => text).join("\n---\n"))].at(-1)
   if (!result?.ok) {
     const error = result?.error ?? ""
-    return { paragraphs: [[error]], assumptions: [], json: { error }, problems: [] }
+    return { outcome: "refused", verdict: error, findings: [], paths: [], assumptions: [], json: { error } }
   }
   const report = result.value
   const placeOf = (line: number): Place => placeIn(files, line)
+  const outcome = outcomeOf(report)
+  const notices = report.notices.map(({ line, text }) => `${prefix(placeOf(line))}${text}`)
+  const isExplained = outcome === "refused" && notices.length > 0
+  const legend = "Paths (✓ passed, ? assumed, … waiting, ✗ stopped):"
   return {
-    paragraphs: paragraphsOf(report, placeOf),
+    outcome,
+    verdict: isExplained ? notices.join("\n") : verdictOf(report, {}, translateMessage),
+    findings: [...findingsOf(report, placeOf), isExplained ? [] : notices],
+    paths: report.tracks.length > 0 ? [[legend, ...report.tracks.map((track) => `  ${trackText(track)}`)]] : [],
     assumptions: rankedFor(report.observations[0]?.symptom, report.assumptions).map(({ text }) => text),
     json: jsonOf(report, placeOf),
-    problems: [
-      ...report.notices.map(({ line, text }) => `${prefix(placeOf(line))}${text}`),
-      ...(report.isValid ? [] : files.flatMap(({ name, text }) => manifestProblems(name, text))),
-    ],
   }
+}
+
+function outcomeOf(report: StartReport): StartOfFiles["outcome"] {
+  if (report.findings.some(({ isCertain }) => isCertain)) return "fault"
+  if (report.notices.length > 0 || report.objects === 0) return "refused"
+  return stopsAnywhere(report) ? "stopped" : "started"
 }
 
 /** `line` counts through all files, with a line of `---` between them. */
@@ -55,8 +70,7 @@ function sentenceOf(track: Track): string {
   return gate ? sentencesText(gate) : ""
 }
 
-function paragraphsOf(report: StartReport, placeOf: (line: number) => Place): readonly (readonly string[])[] {
-  const { observations, findings, tracks } = report
+function findingsOf({ observations, findings }: StartReport, placeOf: (line: number) => Place): Paragraphs {
   const findingLines = ({ line, isCertain, track }: Finding): readonly string[] => {
     const evidence = focusOf(track)?.evidence
     return [
@@ -64,12 +78,10 @@ function paragraphsOf(report: StartReport, placeOf: (line: number) => Place): re
       ...(evidence ? evidenceLines({ ...evidence, field: undefined }) : []).map((each) => `  ${each}`),
     ]
   }
-  const legend = "Paths (✓ passed, ? assumed, … waiting, ✗ stopped):"
   return [
     observations.map(({ line, text }) => `${prefix(placeOf(line))}your cluster reports: ${text}`),
     ...findings.map(findingLines),
-    tracks.length > 0 ? [legend, ...tracks.map((track) => `  ${trackText(track)}`)] : [],
-  ].filter((lines) => lines.length > 0)
+  ]
 }
 
 function jsonOf({ findings, tracks, assumptions }: StartReport, placeOf: (line: number) => Place): object {

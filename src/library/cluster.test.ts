@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest"
+import { describe, expect, test, vi } from "vitest"
 import type { Micros } from "../core/base/time.ts"
 import { decodeLink } from "../worker/history/link.ts"
 import { replay } from "../world/cluster/cluster.ts"
@@ -255,4 +255,24 @@ test("a wrong argument is named, and changes nothing", async () => {
   expect(await errorOf(() => cluster.injectFault({ kind: "NodeCrash", target: { names: ["node-9"] } }))).toMatch(
     /^failed: cannot inject NodeCrash: .*node-9/,
   )
+})
+
+describe("a link", () => {
+  const textOf = async (link: string): Promise<string> => JSON.stringify(await decodeLink(link))
+
+  test("has a password only if it is asked to keep it @slow", async () => {
+    const cluster = await createCluster()
+    await cluster.run("kubectl create secret generic db --from-literal=password=comet-42")
+    expect(await textOf(await cluster.link())).toContain("password=hidden1")
+    expect(await textOf(await cluster.link("", { keepSecrets: true }))).toContain("password=comet-42")
+  })
+
+  test("warns if it turns out differently without the password @slow", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {})
+    const cluster = await createCluster()
+    await cluster.run("PASSWORD=comet-42; test ${#PASSWORD} = 8")
+    await cluster.link()
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/exit code 0, now exit code 1.*PASSWORD.*keepSecrets/)]])
+    warn.mockRestore()
+  })
 })

@@ -1,7 +1,9 @@
 import { formatDuration } from "../core/base/duration.ts"
 import { millis, minutes, plus, type Micros } from "../core/base/time.ts"
+import { awaitSlices } from "../worker/history/await-slices.ts"
 import { decodeLink, encodeLink } from "../worker/history/link.ts"
 import { readTopology } from "../world/cluster/topology.ts"
+import { differenceText, filteredCopy } from "../world/secrets/filtered-copy.ts"
 import { quoted } from "../machine/shell/quote.ts"
 import { checkOptions, checkType, copyAsJson, readDuration } from "./arguments.ts"
 import { runCommand, type Command } from "./commands.ts"
@@ -10,6 +12,7 @@ import type * as Api from "./contract.ts"
 import { invalid, OrreryError } from "./errors.ts"
 import { endFault, injectFault, readFault } from "./faults.ts"
 import { manifestText } from "./manifests.ts"
+import { nextTask } from "./next-task.ts"
 import { getObject, listObjects, watchObjects } from "./objects.ts"
 import { curlCommand, responseOf } from "./requests.ts"
 import { Simulation } from "./simulation.ts"
@@ -125,13 +128,21 @@ class Cluster implements Api.Cluster {
     return this.#enqueue((simulation) => new Cluster(simulation.fork(), this.#download))
   }
 
-  async link(site = ""): Promise<string> {
+  async link(site = "", options: Api.LinkOptions = {}): Promise<string> {
     checkType("site", site, "string")
-    const link = await encodeLink({ saved: await this.#enqueue(({ saved }) => saved), view: {} })
+    checkOptions(options, { keepSecrets: "boolean" })
+    const whole = await this.#enqueue(({ saved }) => saved)
+    const copy = options.keepSecrets ? undefined : await awaitSlices(filteredCopy(whole), nextTask)
+    const link = await encodeLink({ saved: copy?.saved ?? whole, view: {} })
     if (!link.ok) throw new OrreryError("failed", `cannot make a link: ${link.error}`)
     // The page has limits of its own, such as the length of a recording.
     const opened = await decodeLink(link.value)
     if (!opened.ok) throw new OrreryError("failed", `cannot make a link that opens: ${opened.error}`)
+    const difference = copy && differenceText(copy)
+    if (difference)
+      console.warn(
+        `Orrery: the link ${difference}. To keep the values of ${copy.replaced.join(", ")}, pass { keepSecrets: true }.`,
+      )
     return `${site.replace(/#.*/s, "")}#${link.value}`
   }
 

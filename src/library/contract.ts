@@ -156,7 +156,7 @@ export interface Cluster {
   /** An independent copy of the cluster in its current state, without its watches. */
   fork(): Promise<Cluster>
   /** A link that opens this moment in the Orrery site at `site`. Without `site`, only the link's `#fragment`. */
-  link(site?: string): Promise<string>
+  link(site?: string, options?: LinkOptions): Promise<string>
   /** Frees the cluster. Calls that have not finished reject, and so do later ones. Forks stay open. */
   close(): Promise<void>
 }
@@ -176,6 +176,11 @@ export interface CommandResult {
   readonly stdout: string
   readonly stderr: string
   readonly exitCode: number
+}
+
+export interface LinkOptions {
+  /** Keeps passwords and the values of Secrets. By default, the link has placeholders for them. */
+  readonly keepSecrets?: boolean
 }
 
 export interface WaitOptions {

@@ -1,5 +1,6 @@
 import type { Json, JsonObject } from "../core/base/json.ts"
 import type { Micros } from "../core/base/time.ts"
+import { awaitSlices } from "../worker/history/await-slices.ts"
 import { bootInSlices } from "../world/cluster/boot-cache.ts"
 import { engineId } from "../world/cluster/cluster.ts"
 import { epochMicros, headStart } from "../world/cluster/epoch.ts"
@@ -32,10 +33,7 @@ export class Simulation {
 
   static async boot(topology: Topology): Promise<Simulation> {
     const slices = bootInSlices(topology, setupOf(topology), headStart, eventsPerSlice)
-    for (let slice = slices.next(); ; slice = slices.next()) {
-      if (slice.done) return new Simulation(topology, slice.value)
-      await nextTask()
-    }
+    return new Simulation(topology, await awaitSlices(slices, nextTask))
   }
 
   private constructor(topology: Topology, world: World) {

@@ -70,7 +70,6 @@ export const resilience = {
   disruptions: "Does it stay available?",
   disruptionsHint: "It runs under traffic through a rollout, a drain, and the loss of a node and of a zone.",
   run: "Run the disruptions",
-  keepSecrets: "Keep the values of Secrets in the clusters that show failures",
   progress: "Running: {{done}} of {{total}} trials finished",
   starting: "Starting a cluster and running the first trial…",
   tested: "Tested {{services}} on {{count}} clusters with different random timing.",

@@ -17,6 +17,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "comparison>fork",
   "course>browse",
   "resilience>about",
+  "resilience>keepSecrets",
   "course>mapHint",
   "course>next",
   "course>nothingOpen",

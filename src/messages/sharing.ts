@@ -26,6 +26,17 @@ export const sharing = {
     moments: "The HTML shows only the cluster. To share the lecture, use the link.",
     exam: "There is no HTML, because an embed cannot hold a graded exam.",
   },
+  secrets: {
+    replaced: "These values are replaced with placeholders: {{names}}.",
+    included: "Anyone with the link or the file can read these values: {{names}}.",
+    include: "Include the real values",
+    differs:
+      "With the placeholders, the copy turns out differently.\n{{subject}}: {{recorded}} here, {{replayed}} in the copy.",
+    unchecked: "The copy could not be replayed with the placeholders, so it may turn out differently.",
+    authors:
+      "A lesson, scenario or figure is shared as it was written. Anyone with the link or a file can read these values: {{names}}.",
+    more: "{{names}} and {{count}} more",
+  },
   figure: {
     about: "The link holds the experiment and its manifests, with their comments. The reader's browser simulates it.",
     simulated: "Your browser simulates a Kubernetes cluster for each value.",
@@ -44,7 +55,7 @@ export const sharing = {
   report: {
     what: "What went wrong, and what did you expect?",
     includeReplay:
-      "Include a replay link. It holds everything that you did in this cluster, including Secrets and your answers, and in an exam your name.",
+      "Include a replay link. It holds everything that you did in this cluster, including your answers, and in an exam your name.",
     whole: "The whole report",
     figure: "Figure: {{values}}",
     figureLink: "Open the figure: {{link}}",

@@ -1,16 +1,16 @@
-import { refusal } from "../../core/base/result.ts"
-import { encodeLink } from "../../worker/history/link.ts"
 import { disruptions } from "../../teaching/resilience/disruptions.ts"
-import { hasRequestResult, type DisruptionResult, type Loss, type Report } from "../../teaching/resilience/report.ts"
+import { notRun, type NotRun } from "../../teaching/resilience/report.ts"
 import { testManifest } from "../../teaching/resilience/test-manifest.ts"
 import { readApplication } from "../application-files.ts"
 import type { Command } from "../command.ts"
+import { footnotesOf, resultsOf, withLinks, type LinkedReport, type Links } from "../disruption-report.ts"
 import { CliError } from "../errors.ts"
 import { integerFlag, parseFlags } from "../flags.ts"
-import { testStartOf } from "../start-report.ts"
+import { testStartOf, type Paragraphs, type StartOfFiles } from "../start-report.ts"
 
 const names: readonly string[] = disruptions.map(({ name }) => name)
-const usage = "Usage: orrery test PATH... [--seeds N] [--only DISRUPTION] [--min PERCENT] [--keep-secrets] [--json]"
+const usage =
+  "Usage: orrery test PATH... [--seeds N] [--only DISRUPTION] [--min PERCENT] [--links] [--keep-secrets] [--json]"
 
 /** `orrery test`. */
 export const testCommand: Command = {
@@ -25,10 +25,12 @@ A PATH is a file, a folder, a kustomization, or - for standard input.
   --seeds N          Number of clusters to try (default: 3)
   --only DISRUPTION  ${names.join(", ")}; can be repeated
   --min PERCENT      Fail if any Service is less available on any seed, or a rollout or drain is stuck
-  --keep-secrets     Keep the values of Secrets in the links to failures
-  --json             Print the report as JSON
+  --links            Print a link to the first failure of each cause
+  --keep-secrets     Keep passwords and the values of Secrets in the links
+  --json             Print the report as JSON, with the links
 
-Exits with 1 if --min is missed, and with 2 if no disruption could be run.`,
+Exits with 1 for a certain fault or if --min is missed, with 2 if the manifests
+cannot be read or are too large, and otherwise with 0.`,
   async run(args) {
     const { values, positionals } = parseFlags({
       args: [...args],
@@ -37,6 +39,7 @@ Exits with 1 if --min is missed, and with 2 if no disruption could be run.`,
         seeds: { type: "string", default: "3" },
         only: { type: "string", multiple: true },
         min: { type: "string", default: "0" },
+        links: { type: "boolean" },
         "keep-secrets": { type: "boolean" },
         json: { type: "boolean" },
       },
@@ -52,87 +55,71 @@ Exits with 1 if --min is missed, and with 2 if no disruption could be run.`,
     const manifest = manifests.map(({ text }) => text).join("\n---\n")
     const skipped = files.flatMap((each) => each.skipped)
     const start = testStartOf(manifests)
-    const result =
-      start.problems.length === 0
-        ? testManifest(manifest, { seeds, only: values.only, keepsSecrets: values["keep-secrets"] })
-        : refusal(start.problems.join("\n"))
-    if (!result.ok) {
-      const paragraphs = [...start.paragraphs, ...assumedParagraph(skipped, start.assumptions)]
-      if (values.json) console.log(JSON.stringify({ start: start.json, error: result.error }, null, 2))
-      else if (paragraphs.length > 0) console.log(`${joined(paragraphs)}\n`)
-      throw new CliError(`no disruption was run.\n${result.error}`)
+    const result = whyNotDisrupted(start) ?? testManifest(manifest, { seeds, only: values.only })
+    const print = (json: object, paragraphs: Paragraphs): void => {
+      const text = values.json ? JSON.stringify(json, null, 2) : joined(paragraphs)
+      if (text !== "") console.log(text)
     }
-    const report = await withLinks({ ...result.value, assumptions: [...skipped, ...result.value.assumptions] })
-    const assumed = assumedParagraph(report.assumptions, start.assumptions)
-    if (values.json) console.log(JSON.stringify({ ...report, start: start.json }, null, 2))
-    else console.log(joined([...start.paragraphs, ...assumed, ...paragraphsOf(report)]))
-    return report.disruptions.some(({ worstAvailability, stuck }) => (stuck ? 0 : worstAvailability) < min) ? 1 : 0
+
+    if (!result.ok) {
+      const json = { start: start.json, error: result.error }
+      if (result.reason === "refused") {
+        print(json, start.findings)
+        throw new CliError(result.error)
+      }
+      const verdict = verdictWithout(result, start, min)
+      const details = [...start.paths, assumed(skipped, start.assumptions)]
+      print(json, [[verdictText(verdict)], ...start.findings, ["No disruption was run.", result.error], ...details])
+      return verdict.hasFailed ? 1 : 0
+    }
+    const links: Links = !values.links && !values.json ? "none" : values["keep-secrets"] ? "whole" : "filtered"
+    const report = await withLinks({ ...result.value, assumptions: [...skipped, ...result.value.assumptions] }, links)
+    const verdict = verdictAfter(report, start, min)
+    const details = [...start.paths, assumed(report.assumptions, start.assumptions), ...footnotesOf(report, links)]
+    print({ ...report, start: start.json }, [
+      [verdictText(verdict)],
+      ...start.findings,
+      ...resultsOf(report),
+      ...details,
+    ])
+    return verdict.hasFailed ? 1 : 0
   },
 }
 
-/** `link` is null if the manifest is too long for one. */
-type LinkedLoss = Omit<Loss, "moment"> & { readonly link: string | null }
-type LinkedResult = Omit<DisruptionResult, "losses" | "history"> & { readonly losses: readonly LinkedLoss[] }
-type LinkedReport = Omit<Report, "disruptions"> & { readonly disruptions: readonly LinkedResult[] }
-
-async function withLinks(report: Report): Promise<LinkedReport> {
-  const linked = async ({ moment, ...loss }: Loss): Promise<LinkedLoss> => {
-    const link = await encodeLink({ saved: moment, view: {} })
-    return { ...loss, link: link.ok ? `#${link.value}` : null }
-  }
-  const results = report.disruptions.map(async ({ history: _history, ...each }) => ({
-    ...each,
-    losses: await Promise.all(each.losses.map(linked)),
-  }))
-  return { ...report, disruptions: await Promise.all(results) }
+function whyNotDisrupted({ outcome, verdict }: StartOfFiles): NotRun | undefined {
+  if (outcome === "started") return undefined
+  if (outcome === "refused") return notRun("refused", verdict)
+  return notRun("stopped", "Availability is measured only if everything starts and can be reached.")
 }
 
-function verdictOf({ stuck, untested, worstAvailability, worstService }: LinkedResult): string {
-  if (untested) return "not tested"
-  if (stuck) return "stuck"
-  return worstAvailability === 100 ? "100% available" : `${worstAvailability}% available at worst (${worstService})`
+interface Verdict {
+  readonly hasFailed: boolean
+  readonly text: string
 }
 
-const summaryOf = (result: LinkedResult): string =>
-  [
-    verdictOf(result),
-    ...(hasRequestResult(result) ? [`${result.failed} of ${result.requests} requests failed`] : []),
-    ...(result.lostData ? ["data lost"] : []),
-  ].join(", ")
+const verdictText = ({ hasFailed, text }: Verdict): string =>
+  `${hasFailed ? "Failed: " : ""}${text.replace(/\.?$/, ".")}`
 
-type Paragraphs = readonly (readonly string[])[]
+/** What does not start here has not shown any availability, so it misses every minimum. */
+function verdictWithout({ reason }: NotRun, { outcome, verdict }: StartOfFiles, min: number): Verdict {
+  if (outcome === "fault" || reason === "nothing") return { hasFailed: outcome === "fault", text: verdict }
+  if (min > 0) return { hasFailed: true, text: `not everything starts and can be reached, so --min ${min} is missed` }
+  return { hasFailed: false, text: outcome === "stopped" ? verdict : "No certain fault, but not everything works here" }
+}
 
-const joined = (paragraphs: Paragraphs): string => paragraphs.map((lines) => lines.join("\n")).join("\n\n")
+function verdictAfter({ disruptions: results }: LinkedReport, { verdict }: StartOfFiles, min: number): Verdict {
+  const missed = results.filter(({ worstAvailability, stuck }) => (stuck ? 0 : worstAvailability) < min)
+  if (missed.length === 0) return { hasFailed: false, text: verdict }
+  return { hasFailed: true, text: `availability is below --min ${min} in ${missed.map(({ name }) => name).join(", ")}` }
+}
 
-function assumedParagraph(...lists: readonly (readonly string[])[]): Paragraphs {
+const joined = (paragraphs: Paragraphs): string =>
+  paragraphs
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n"))
+    .join("\n\n")
+
+function assumed(...lists: readonly (readonly string[])[]): readonly string[] {
   const all = [...new Set(lists.flat())]
-  return all.length > 0 ? [["Assumed:", ...all.map((assumption) => `  ${assumption}`)]] : []
-}
-
-function paragraphsOf(report: LinkedReport): Paragraphs {
-  const { seeds, services, entrances, watched, disruptions: results, limits } = report
-  const links = results.flatMap(({ losses }) => losses).flatMap(({ link }) => link ?? [])
-  const lossLines = ({ service, failed, cause, advice, link }: LinkedLoss): readonly string[] => [
-    `  ${service}: ${failed} failed. ${cause}${link === null ? "" : ` [${links.indexOf(link) + 1}]`}`,
-    `    ${advice}`,
-  ]
-  const sections = results.map((result) => [
-    `${result.title}: ${summaryOf(result)}`,
-    ...result.losses.flatMap(lossLines),
-    ...result.problems.map((problem) => `  ${problem}`),
-  ])
-  const footnotes = [
-    "To see a first failure, append its link to the page's URL:",
-    ...links.map((link, i) => `[${i + 1}] ${link}`),
-  ]
-  return [
-    [
-      `Tested ${services.join(", ")} on ${seeds} ${seeds === 1 ? "seed" : "seeds"}.`,
-      ...(watched.length > 0 ? [`Watched for ready Pods: ${watched.join(", ")}.`] : []),
-      ...(entrances.length > 0 ? [`Users enter through ${entrances.join(", ")}.`] : []),
-    ],
-    ...sections,
-    ["Limits of this test:", ...limits.map((limit) => `  ${limit}`)],
-    ...(links.length > 0 ? [footnotes] : []),
-  ]
+  return all.length > 0 ? ["Assumed:", ...all.map((assumption) => `  ${assumption}`)] : []
 }

@@ -69,3 +69,19 @@ export function parseJson(text = ""): Json | undefined {
     return undefined
   }
 }
+
+/** Applies `change` to every string in a value, except for the keys of mappings. */
+export function mapStrings<T>(value: T, change: (text: string) => string): T {
+  const map = (part: unknown): unknown => {
+    if (typeof part === "string") return change(part)
+    if (Array.isArray(part)) return part.map(map)
+    return isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, inner]) => [key, map(inner)])) : part
+  }
+  return map(value) as T
+}
+
+/** Every string in a value, except for the keys of mappings. */
+export function stringsIn(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value]
+  return typeof value === "object" && value !== null ? Object.values(value).flatMap(stringsIn) : []
+}

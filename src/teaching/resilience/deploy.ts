@@ -2,13 +2,13 @@
 import { standInsOf } from "../../core/api/images/assumptions.ts"
 import { isReady, type Container, type Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { refusal, success, type Result } from "../../core/base/result.ts"
 import { minutes, seconds } from "../../core/base/time.ts"
 import type { CommandResult, HeadlessCluster } from "../../world/cluster/headless-cluster.ts"
 import type { Trace } from "../../world/traffic/traces.ts"
 import { waitingInitContainer } from "./assumptions/init-containers.ts"
 import { isRolledOut, ownObjects, podsIn, targetsIn, workloadsIn, type Target } from "./application.ts"
 import { entrancesOf } from "./entrances.ts"
+import { notRun, type UnlessNotRun } from "./report.ts"
 import { podsMax, startCluster, type TestSetup } from "./test-cluster.ts"
 
 export const requestsPerSecond = 10
@@ -40,24 +40,28 @@ export function deploy(
   objects: readonly JsonObject[],
   setup: Pick<TestSetup, "seed" | "choices">,
   waiting: readonly Container[] = [],
-): Result<Serving> {
+): UnlessNotRun<Serving> {
   const { cluster, preparation, applied } = startCluster(objects, { ...setup, waiting, hasRoutes: false })
   // What only a diagnosis needs is left to the first part of the test.
   const assumptions = preparation.assumptions
     .filter(({ id, control }) => control === "withdraw" && setup.choices[id] !== false)
     .map(({ text }) => text)
-  if (applied.problem !== "") return refusal(`kubectl apply failed:\n${errorsIn(applied)}`)
+  if (applied.problem !== "") return notRun("stopped", `kubectl apply failed:\n${errorsIn(applied)}`)
   const { targets: found, skipped } = targetsIn(cluster, entrancesOf(objects))
   if (found.length === 0)
-    return refusal(["A disruption needs a Service with a selector, to send the traffic to.", ...skipped].join("\n"))
+    return notRun(
+      "nothing",
+      ["A disruption needs a Service with a selector, to send the traffic to.", ...skipped].join("\n"),
+    )
   cluster.run(seconds(10))
-  if (podsIn(cluster).length > podsMax) return refusal(`The test takes at most ${podsMax} Pods. Lower the replicas.`)
+  if (podsIn(cluster).length > podsMax)
+    return notRun("refused", `The test takes at most ${podsMax} Pods. Lower the replicas.`)
   const isRunning = (): boolean => workloadsIn(cluster).every(isRolledOut) && podsIn(cluster).every(isReady)
   if (!cluster.runUntil(isRunning, minutes(startupMinutes), seconds(1))) {
     const more = podsIn(cluster)
       .flatMap((pod) => waitingInitContainer(pod) ?? [])
       .filter(({ name }) => !waiting.some((known) => known.name === name))
-    return more.length > 0 ? deploy(objects, setup, [...waiting, ...more]) : refusal(whyNotRunning(cluster))
+    return more.length > 0 ? deploy(objects, setup, [...waiting, ...more]) : notRun("stopped", whyNotRunning(cluster))
   }
   cluster.run(seconds(10))
 
@@ -67,19 +71,14 @@ export function deploy(
   const noEndpoints = ({ name }: Target): string =>
     `Service ${name} was not tested, because it fails without any disruption (it has no endpoints; check its selector).`
   if (targets.length === 0 || withoutPods.some(({ isEntrance }) => isEntrance))
-    return refusal(withoutPods.map(noEndpoints).join("\n"))
+    return notRun("stopped", withoutPods.map(noEndpoints).join("\n"))
 
   const traffic = startTraffic(cluster, targets, assumptions)
-  if (!traffic.ok) return refusal(traffic.error)
+  if (!traffic.ok) return traffic
   const warnings = applied.output.split("\n").filter((line) => line.startsWith("Warning:"))
   const limits = [...skipped, ...withoutPods.map(noEndpoints), ...traffic.value.limits, ...warnings]
-  return success({
-    cluster,
-    targets,
-    flows: traffic.value.flows,
-    assumptions,
-    limits: [...limits, ...failedJobs(cluster), ...imageLimits(cluster)],
-  })
+  const notes = [...limits, ...failedJobs(cluster), ...imageLimits(cluster)]
+  return { ok: true, value: { cluster, targets, flows: traffic.value.flows, assumptions, limits: notes } }
 }
 
 const errorsIn = ({ output, problem }: CommandResult): string =>
@@ -94,7 +93,7 @@ function startTraffic(
   cluster: HeadlessCluster,
   targets: readonly Target[],
   assumptions: string[],
-): Result<Pick<Serving, "flows" | "limits">> {
+): UnlessNotRun<Pick<Serving, "flows" | "limits">> {
   const flows = new Map<Target, string>()
   const limits: string[] = []
   const watch = ({ name }: Target, why: string): void =>
@@ -130,11 +129,11 @@ function startTraffic(
     const why =
       failure.endpoint === "" ? "no Pod has its targetPort" : `GET / on ${failure.endpoint}: ${failure.outcome}`
     if (isEntrance && isBroken(failure, podsIn(cluster).filter(target.selects)))
-      return refusal(`Service ${name}, which users reach, fails without any disruption (${why}).`)
+      return notRun("stopped", `Service ${name}, which users reach, fails without any disruption (${why}).`)
     watch(target, why)
   }
-  if (flows.size > 0) return success({ flows, limits })
-  return refusal(["No Service answers HTTP requests, even without any disruption.", ...limits].join("\n"))
+  if (flows.size > 0) return { ok: true, value: { flows, limits } }
+  return notRun("nothing", ["No Service answers HTTP requests, even without any disruption.", ...limits].join("\n"))
 }
 
 /** Whether a failure shows a mistake, as opposed to another protocol or a port that a stand-in does not know of. */

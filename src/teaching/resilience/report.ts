@@ -19,6 +19,18 @@ export interface Report {
   readonly limits: readonly string[]
 }
 
+/** Why no disruption was run. */
+export interface NotRun {
+  readonly ok: false
+  /** The text is "refused" if it is unreadable or too large. A Job or a database alone has "nothing" to disrupt. */
+  readonly reason: "refused" | "nothing" | "stopped"
+  readonly error: string
+}
+
+export const notRun = (reason: NotRun["reason"], error: string): NotRun => ({ ok: false, reason, error })
+
+export type UnlessNotRun<T> = { readonly ok: true; readonly value: T } | NotRun
+
 export interface DisruptionResult {
   readonly name: DisruptionName
   readonly title: string

@@ -141,11 +141,8 @@ it("does not count a rollout that had no workload to restart", () => {
   expect(rollouts.map(hasRequestResult)).toEqual([false])
 })
 
-it("keeps a Secret's values out of the recording of a failure, unless it is asked to keep them @slow", () => {
+it("keeps a Secret's values in the recording of a failure, which opens in the user's own browser @slow", () => {
   const secret = "apiVersion: v1\nkind: Secret\nmetadata: {name: keys}\nstringData: {token: hunter2-xyz}"
-  const manifest = [secret, deployment(1), service].join("\n---\n")
-  const reportWith = (keepsSecrets: boolean) =>
-    JSON.stringify(testManifest(manifest, { seeds: 1, only: ["drain"], keepsSecrets }))
-  expect(reportWith(true)).toContain("hunter2-xyz")
-  expect(reportWith(false)).not.toContain("hunter2-xyz")
+  const [drain] = results(["drain"], secret, deployment(1), service)
+  expect(JSON.stringify(drain?.losses[0]?.moment)).toContain("hunter2-xyz")
 })

@@ -1,14 +1,13 @@
 import { groupBy } from "../../core/base/group.ts"
-import { refusal, success, type Result } from "../../core/base/result.ts"
+import { mapStrings } from "../../core/base/json.ts"
 import type { Target } from "./application.ts"
 import type { Choices } from "./assumptions/contract.ts"
 import { deploy, type Serving } from "./deploy.ts"
 import { disruptions, type Disruption } from "./disruptions.ts"
 import { portable } from "./reading/assigned-fields.ts"
-import { readPasted } from "./reading/pasted.ts"
-import { secretFilter, withHiddenSecrets } from "./secrets.ts"
+import { readPasted, secretHider } from "./reading/pasted.ts"
 import { limitExceededBy } from "./test-cluster.ts"
-import type { DisruptionResult, Loss, Report } from "./report.ts"
+import { notRun, type DisruptionResult, type Loss, type Report, type UnlessNotRun } from "./report.ts"
 import { availabilityOf, runTrial, type Measurement, type Trial } from "./trial.ts"
 
 export interface TestOptions {
@@ -16,28 +15,27 @@ export interface TestOptions {
   /** Defaults to all. */
   readonly only?: readonly string[] | undefined
   readonly choices?: Choices
-  /** Whether the recordings of failures have the real values of Secrets. */
-  readonly keepsSecrets?: boolean | undefined
   readonly onProgress?: (done: number, total: number) => void
 }
 
 /** Runs a manifest under traffic through each disruption, on a fresh cluster for each seed. */
-export function testManifest(manifest: string, options: TestOptions): Result<Report> {
-  const { seeds, only, choices = {}, keepsSecrets, onProgress } = options
+export function testManifest(manifest: string, options: TestOptions): UnlessNotRun<Report> {
+  const { seeds, only, choices = {}, onProgress } = options
   const pasted = readPasted(manifest)
   const { sources, unreadable, notices } = pasted
   const [problem] = [...notices, ...unreadable.map(({ line }) => ({ line, text: "This is not a valid manifest." }))]
-  if (problem) return refusal(`Line ${problem.line}: ${problem.text}`)
+  if (problem) return notRun("refused", `Line ${problem.line}: ${problem.text}`)
   const objects = portable(sources.map(({ object }) => object))
   const tooLarge = limitExceededBy(objects)
-  if (tooLarge !== undefined) return refusal(tooLarge)
+  if (tooLarge !== undefined) return notRun("refused", tooLarge)
+  const hide = secretHider(pasted)
   const chosen = disruptions.filter(({ name }) => only?.includes(name) ?? true)
   const runs = new Map<Disruption, (readonly Trial[])[]>(chosen.map((disruption) => [disruption, []]))
   const lists = { services: [], entrances: [], watched: [], assumptions: [], limits: [] } as Lists
   let done = 0
   for (let seed = 1; seed <= seeds; seed++) {
     const deployed = deploy(objects, { seed, choices })
-    if (!deployed.ok) return refusal(secretFilter(pasted)(deployed.error))
+    if (!deployed.ok) return { ...deployed, error: hide(deployed.error) }
     const serving = deployed.value
     for (const [name, added] of Object.entries(listsOf(serving)) as [keyof Lists, readonly string[]][])
       lists[name] = [...new Set([...lists[name], ...added])]
@@ -46,19 +44,15 @@ export function testManifest(manifest: string, options: TestOptions): Result<Rep
       onProgress?.(++done, seeds * chosen.length)
     }
   }
-  const results = [...runs].map(([disruption, each]) => summarize(disruption, each))
-  const hasSecrets = objects.some((object) => object["kind"] === "Secret")
-  if (keepsSecrets || !hasSecrets) return success({ seeds, ...lists, disruptions: results })
-  const limits = [...lists.limits, ...(results.some(({ losses }) => losses.length > 0) ? [hiddenSecretsLimit] : [])]
-  return success({ seeds, ...lists, limits, disruptions: results.map(withoutSecrets) })
+  const results = [...runs].map(([disruption, each]) => withHiddenTexts(summarize(disruption, each), hide))
+  return { ok: true, value: { seeds, ...mapStrings(lists, hide), disruptions: results } }
 }
 
-const hiddenSecretsLimit =
-  "The cluster that shows a failure has other values in its Secrets, unless you keep them. If a program depends on them, it fails differently there."
-
-const withoutSecrets = (result: DisruptionResult): DisruptionResult => ({
+/** The recordings stay whole, because they open in the user's own browser. A link is made from a filtered copy. */
+const withHiddenTexts = (result: DisruptionResult, hide: (text: string) => string): DisruptionResult => ({
   ...result,
-  losses: result.losses.map((loss) => ({ ...loss, moment: withHiddenSecrets(loss.moment) })),
+  ...mapStrings({ worstService: result.worstService, problems: result.problems }, hide),
+  losses: result.losses.map(({ moment, ...loss }) => ({ ...mapStrings(loss, hide), moment })),
 })
 
 type Lists = Record<"services" | "entrances" | "watched" | "assumptions" | "limits", readonly string[]>

@@ -12,12 +12,13 @@ export function createTabOpener(engine: EngineHandle): (() => void) | undefined 
   if (isSandboxed()) return undefined
   engine.listen((response) => {
     if (response.type === "refused" && response.shared) return refuse({ message: whyRefused(response.why) })
-    if (response.type !== "shared") return
+    // A response with an ID is for Share or a bug report.
+    if (response.type !== "shared" || response.id !== undefined) return
     if (response.link === undefined) return refuse({ message: response.refused ?? "" })
     visit(`./#${response.link}`)
   })
   return () => {
     const compared = comparedBranch()
-    engine.send({ type: "share", view: compared === undefined ? {} : viewToShare(), compared })
+    engine.send({ type: "share", view: compared === undefined ? {} : viewToShare(), compared, keepsSecrets: true })
   }
 }

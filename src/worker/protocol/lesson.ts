@@ -28,6 +28,8 @@ export type LessonRequest =
    * {@link Debriefed}.
    */
   | { readonly type: "scenario/debrief"; readonly id: number; readonly markdown: string; readonly saved: Saved }
+  /** Names the Secrets and passwords in an author's files; answered by {@link SecretsListed}. */
+  | { readonly type: "scenario/secrets"; readonly id: number; readonly texts: readonly string[] }
   /** Lists the faults that can be injected; answered by {@link FaultsListed}. */
   | { readonly type: "scenario/faults"; readonly id: number }
   /**
@@ -44,6 +46,7 @@ export type LessonResponse =
   | ScenarioWritten
   | Debriefed
   | FaultsListed
+  | SecretsListed
   | DraftInspected
   | SolutionWritten
 
@@ -62,6 +65,12 @@ export interface FaultFacts {
   readonly required: readonly string[]
   /** Whether it acts once, and so has no duration. */
   readonly once: boolean
+}
+
+export interface SecretsListed {
+  readonly type: "scenario/secrets"
+  readonly id: number
+  readonly sources: readonly string[]
 }
 
 export interface FaultsListed {

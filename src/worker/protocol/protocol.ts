@@ -33,11 +33,11 @@ import type {
   Opened,
   FastForward,
   SaveResponse,
-  Shared,
   SavedBranch,
   Source,
   TimelineView,
 } from "./time.ts"
+import type { Masked, MaskRequest, Shared, ShareRequest } from "./sharing.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 import type { Journey } from "./visits.ts"
 import type { KnowledgeRequest, Seen } from "./knowledge.ts"
@@ -122,13 +122,8 @@ export type WorkerRequest =
   | { readonly type: "save"; readonly id: number; readonly snapshotKey?: string | undefined }
   /** Asks for the result file of the exam. */
   | { readonly type: "result"; readonly id: number }
-  /** Requests a link to the current time, including the page's view settings and the moments. */
-  | {
-      readonly type: "share"
-      readonly view: JsonObject
-      readonly withoutNotes?: boolean
-      readonly compared?: number | undefined
-    }
+  | ShareRequest
+  | MaskRequest
   | { readonly type: "why"; readonly id: number; readonly question: Question }
   /** Compares the current branch with another at the current time. */
   | { readonly type: "compare"; readonly id: number; readonly branch: number }
@@ -726,6 +721,7 @@ export type WorkerResponse =
   | SnapshotWritten
   | ResultResponse
   | Shared
+  | Masked
   | Reached
   | Evaluated
   | Diagnosed

@@ -10,7 +10,6 @@ export interface ManifestTestRequest {
   readonly manifest: string
   readonly seeds: number
   readonly choices: Choices
-  readonly keepsSecrets: boolean
 }
 
 export type ManifestTestResponse =

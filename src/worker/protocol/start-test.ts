@@ -20,12 +20,13 @@ export interface StartReport {
   readonly notices: readonly Notice[]
   /** For objects that were exported from a cluster: the same without what that cluster has assigned. */
   readonly portableCopy: string | undefined
-  /** Whether kubectl can read the text, and every object is valid by itself. */
-  readonly isValid: boolean
-  readonly hasSecrets: boolean
   /** False while faults that these ones hide are still being looked for. */
   readonly isComplete: boolean
 }
+
+/** Whether something does not start or cannot be reached. The availability of the rest would then mislead. */
+export const stopsAnywhere = ({ findings }: StartReport): boolean =>
+  findings.some(({ isCertain, track }) => isCertain || track.gates.some(({ state }) => state === "stopped"))
 
 export interface Finding {
   readonly line: number | undefined

@@ -66,13 +66,6 @@ export type Source =
   /** The text of a file. */
   | { readonly type: "file"; readonly text: string }
 
-/** The URL fragment of a link to the current time, or a message that explains why none can be created. */
-export interface Shared {
-  readonly type: "shared"
-  readonly link?: string
-  readonly refused?: string
-}
-
 /** A saved cluster has been replayed to the time it was saved. */
 export interface Opened {
   readonly type: "opened"

@@ -7,6 +7,7 @@ import { callsIn } from "../../teaching/coach/command-line.ts"
 import { changes } from "../../teaching/coach/intention.ts"
 import { readDebrief, readLibrary, readLesson } from "../../teaching/lessons/read/read.on-demand.ts"
 import { hadOtherRules, inspectDraft, startedScenarioIn, writeScenario, writeSolution } from "./authoring.on-demand.ts"
+import { sourcesIn } from "./secrets.on-demand.ts"
 
 /** Handles the page's requests about lessons and scenarios. */
 export function handleLessonRequest(request: LessonRequest): LessonResponse {
@@ -27,6 +28,8 @@ export function handleLessonRequest(request: LessonRequest): LessonResponse {
     }
   }
   if (request.type === "scenario/faults") return { type: request.type, id: request.id, faults: faultFacts() }
+  if (request.type === "scenario/secrets")
+    return { type: request.type, id: request.id, sources: sourcesIn(request.texts) }
   if (request.type === "scenario/inspect") return { type: request.type, id: request.id, ...inspectDraft(request.draft) }
   if (request.type === "scenario/solution") {
     const saved = readSaved(request.saved)

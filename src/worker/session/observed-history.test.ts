@@ -5,7 +5,8 @@ import type { Recording } from "../../core/sim/recording.ts"
 import { FakePage } from "../fixtures/page.ts"
 import { web } from "../fixtures/web.ts"
 import type { WorkerResponse, Frame, EventLogLine, WorkerRequest, Recorded } from "../protocol/protocol.ts"
-import type { Compared, Opened, SaveResponse, Shared, TimelineView } from "../protocol/time.ts"
+import type { Compared, Opened, SaveResponse, TimelineView } from "../protocol/time.ts"
+import type { Shared } from "../protocol/sharing.ts"
 
 const second = (at: number) => micros(at * 1_000_000)
 const framesOf = (responses: readonly WorkerResponse[]): readonly Frame[] =>

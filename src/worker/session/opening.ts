@@ -1,6 +1,7 @@
 import type { Delays } from "../../world/cluster/recording/retiming/delays.ts"
 import { findTimes } from "../../world/cluster/recording/retiming/retime.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
+import { awaitSlices } from "../history/await-slices.ts"
 import type { LinkContents } from "../history/link.ts"
 import type { WorkerEnvironment } from "./environment.ts"
 
@@ -13,8 +14,5 @@ export interface Opening extends LinkContents {
 export async function prepareOpening({ saved, view }: LinkContents, env: WorkerEnvironment): Promise<Opening> {
   const topology = readTopology(saved.topology)
   if ("error" in topology || env.workers(topology) > 1) return { saved, view }
-  const search = findTimes(saved)
-  let slice = search.next()
-  for (; !slice.done; slice = search.next()) await new Promise<void>(env.soon)
-  return { ...slice.value, view }
+  return { ...(await awaitSlices(findTimes(saved), () => new Promise(env.soon))), view }
 }

@@ -31,7 +31,7 @@ interface Circumstances {
 }
 
 /** The requests that are still accepted after the simulation has stopped. They only read its state and history. */
-const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share", "result"]
+const requestsAfterStop: readonly string[] = ["frame", "record", "save", "share", "mask", "result"]
 
 /** Returns why a request must be refused, or undefined if it is accepted. */
 export function whyNot(

@@ -29,6 +29,7 @@ export const readOnlyRequests: readonly WorkerRequest["type"][] = [
   "panels",
   "requests",
   "path",
+  "mask",
 ]
 /** Requests from a terminal. */
 export const terminalRequests: readonly WorkerRequest["type"][] = [

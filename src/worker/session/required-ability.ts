@@ -29,6 +29,7 @@ const requiredAbility: Readonly<Record<Plain, Ability | "none">> = {
   practice: "none",
   save: "none",
   share: "none",
+  mask: "none",
   record: "none",
   result: "none",
   step: "none",

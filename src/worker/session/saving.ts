@@ -6,14 +6,12 @@ import { earlierEnginesField } from "../../world/cluster/recording/earlier-engin
 import { readMoments } from "../../world/cluster/recording/moments.ts"
 import { writeSaved } from "../../world/cluster/recording/write.ts"
 import { writeResult } from "../grading/result.ts"
-import { encodeLink } from "../history/link.ts"
-import { withoutNotes } from "../protocol/lecture.ts"
 import type { RequestOf } from "./request-categories.ts"
 import type { RunLoop } from "./run-loop.ts"
 import type { SessionState } from "./session-state.ts"
 import { SnapshotWriter } from "./snapshot-writer.ts"
 
-/** Writes a session as a saved cluster, a recording, a link or an exam's result. */
+/** Writes a session as a saved cluster, a recording or an exam's result. */
 export class Saving {
   readonly #state: SessionState
   readonly #loop: RunLoop
@@ -53,19 +51,20 @@ export class Saving {
 
   async result(id: number): Promise<void> {
     const { env, observed } = this.#state
-    const saved = this.#saved(await this.#hash())
+    const saved = await this.complete()
     const result =
       this.#state.exam && writeResult(saved, this.#state.exam.start, observed.scenarioRuns.view?.points ?? 0)
     env.respond({ type: "result", id, result })
   }
 
-  async share(request: RequestOf<"share">): Promise<void> {
-    const saved = this.#saved(await this.#hash())
-    const link = await encodeLink(
-      { saved: request.withoutNotes ? withoutNotes(saved) : saved, view: request.view },
-      request.compared,
-    )
-    this.#state.env.respond({ type: "shared", ...(link.ok ? { link: link.value } : { refused: link.error }) })
+  /** The session as it is now, with its hash and its outcomes. */
+  async complete(): Promise<Saved> {
+    return this.#saved(await this.#hash())
+  }
+
+  /** The session as it is now, without advancing the world. */
+  get unhashed(): Saved {
+    return this.#saved(undefined)
   }
 
   setMoments(request: RequestOf<"moments">): void {

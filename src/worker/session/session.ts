@@ -16,6 +16,7 @@ import { RequestQueue } from "./request-queue.ts"
 import { RunLoop } from "./run-loop.ts"
 import { Saving } from "./saving.ts"
 import { Seeks } from "./seeks.ts"
+import { Sharing } from "./sharing.ts"
 import { SessionState } from "./session-state.ts"
 import type { Opening } from "./opening.ts"
 import { runWhatIf } from "./what-if/what-if.on-demand.ts"
@@ -27,6 +28,7 @@ export class Session {
   readonly #seeks: Seeks
   readonly #frames: Frames
   readonly #saving: Saving
+  readonly #sharing: Sharing
   readonly #queries: Queries
   readonly #pastCommands: PastCommands
   readonly #queue: RequestQueue
@@ -39,6 +41,7 @@ export class Session {
     this.#loop = new RunLoop(state, () => this.#frames.announcer.check())
     this.#seeks = new Seeks(state, this.#loop, this.#pastCommands)
     this.#saving = new Saving(state, this.#loop)
+    this.#sharing = new Sharing(state, this.#saving)
     this.#queries = new Queries(state)
     this.#queue = new RequestQueue({
       isFastForwarding: () => !state.isStopped && (state.timing.isFastForwarding || state.isOpening),
@@ -95,6 +98,7 @@ export class Session {
   close(): void {
     this.#state.isStopped = true
     this.#queue.clear()
+    this.#sharing.close()
     void this.#loop.serially(() => {
       this.#frames.close()
       this.#state.history.close()
@@ -182,7 +186,9 @@ export class Session {
       case "result":
         return this.#saving.result(request.id)
       case "share":
-        return this.#saving.share(request)
+        return this.#sharing.share(request)
+      case "mask":
+        return this.#sharing.mask(request)
       case "moments":
         return this.#saving.setMoments(request)
       default:

@@ -7,6 +7,7 @@ import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import type { DocumentText } from "../../../core/base/yaml-split.ts"
+import { SecretFilter } from "../../../world/secrets/filter.ts"
 import { kindOf } from "../manifest.ts"
 import { containersOf, podSpecOf } from "../pod-specs.ts"
 import { blocksIn, type Block } from "./manifest-blocks.ts"
@@ -51,6 +52,13 @@ export function readPasted(text: string): Pasted {
   const helmLine = others.find((each) => helmLineIn(each.text) !== undefined)?.line
   if (blocks.length === 0 && helmLine !== undefined) notices.push({ line: helmLine, text: helmAdvice })
   return { sources, unreadable, others, notices: notices.filter((each, i) => each.text !== notices[i - 1]?.text) }
+}
+
+/** Takes the text's Secrets and passwords out of a log line or an error. */
+export function secretHider({ sources, unreadable, others }: Pasted): (message: string) => string {
+  const objects = sources.map(({ object }) => JSON.stringify(object))
+  const filter = SecretFilter.of(...objects, ...[...unreadable, ...others].map(({ text }) => text))
+  return (message) => filter.hide(message)
 }
 
 function whyNotTested({ text, line }: Block, value: Json | undefined, isInvalid: boolean): Notice | undefined {

@@ -566,8 +566,19 @@ describe("a scenario", () => {
 test("a refused request for a link shows its reason", async () => {
   const page = await loadPage()
   page.share()
-  await page.respond({ type: "refused", id: undefined, why: refused.why, shared: true })
-  expect(page.sharing.getState()).toEqual({ isOpen: true, shared: { refused: "bad" } })
+  await page.respond({ type: "refused", id: page.sent("share")[0]?.id, why: refused.why, shared: true })
+  expect(page.sharing.getState()).toMatchObject({ isOpen: true, shared: { refused: "bad" } })
+})
+
+test("a link that was requested with other choices is not shown", async () => {
+  const page = await loadPage()
+  page.share()
+  page.share()
+  const [earlier, later] = page.sent("share")
+  await page.respond({ type: "shared", id: earlier?.id, link: "earlier" })
+  expect(page.sharing.getState().shared).toBeUndefined()
+  await page.respond({ type: "shared", id: later?.id, link: "later" })
+  expect(page.sharing.getState().shared?.link).toBe("later")
 })
 
 describe("after a hang", () => {

@@ -1,7 +1,10 @@
 import { OctagonAlert } from "lucide-react"
 import { failedDownloadIn, type Download } from "../../../worker/protocol/downloads.ts"
 import type { Failed } from "../../../worker/protocol/protocol.ts"
-import { useWorld, dismissRefusal } from "../../cluster/engine/world.ts"
+import { useWorld, dismissRefusal, refuse } from "../../cluster/engine/world.ts"
+import { downloadSharedFile } from "../../cluster/sharing/shared-file.ts"
+import { requestLink, sharing } from "../../cluster/sharing/sharing.ts"
+import { waitUntil } from "../../platform/wait-until.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { download } from "../../platform/download.ts"
 import { restartBeforeFailure, tryAgain } from "../../cluster/opening/restart.ts"
@@ -96,7 +99,7 @@ function InternalError({ failed }: { readonly failed: Failed }) {
             <Button variant="primary" onClick={() => restartBeforeFailure(failed)} data-testid="go-on-before">
               {t("failure>before")}
             </Button>
-            <Button variant="secondary" onClick={() => save(failed)}>
+            <Button variant="secondary" onClick={() => void save(failed)}>
               {t("failure>download")}
             </Button>
           </>
@@ -109,8 +112,16 @@ function InternalError({ failed }: { readonly failed: Failed }) {
   )
 }
 
-const save = ({ seed, eventsHandled, recording, now }: Failed): void =>
-  download(`orrery-${seed}-${eventsHandled}.json`, { recording, now })
+/** It goes into a bug report, so the engine takes the secrets out. A cluster that failed to boot has no inputs. */
+async function save({ seed, eventsHandled, recording, now }: Failed): Promise<void> {
+  const { inputs } = recording as { readonly inputs?: readonly unknown[] }
+  if (!inputs?.length) return download(`orrery-${seed}-${eventsHandled}.json`, { recording, now })
+  requestLink({ withoutNotes: true })
+  await waitUntil([sharing], () => sharing.getState().shared !== undefined)
+  const { file, refused = "" } = sharing.getState().shared ?? {}
+  if (file) downloadSharedFile()
+  else refuse({ message: refused })
+}
 
 /** Shows why an action was refused and what to do about it, until dismissed. */
 export function Refusal() {

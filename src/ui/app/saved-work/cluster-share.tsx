@@ -1,32 +1,25 @@
 import { Download } from "lucide-react"
 import { useState, type ReactNode } from "react"
 import { useStore } from "zustand"
-import type { Json } from "../../../core/base/json.ts"
-import { withoutNotes } from "../../../worker/protocol/lecture.ts"
 import { currentPair } from "../../cluster/engine/compared-branch.ts"
 import { replayOf } from "../../cluster/engine/replays.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { saveCluster } from "../../cluster/saving/save.ts"
 import { comparedBranch } from "../../cluster/sharing/shared-view.ts"
-import { requestLink, sharing } from "../../cluster/sharing/sharing.ts"
+import { downloadSharedFile } from "../../cluster/sharing/shared-file.ts"
+import { chooseForLink, sharing } from "../../cluster/sharing/sharing.ts"
 import { SharePanel } from "../../learning/share/share-panel.tsx"
 import { shareText } from "../../learning/share/share-text.ts"
-import { download } from "../../platform/download.ts"
 import { draft } from "../../tools/editor/draft.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import { Button } from "../../widgets/button.tsx"
 import { useText } from "../../widgets/text.ts"
-
-interface Props {
-  /** Whether a lecture's notes are included. */
-  readonly includesNotes: boolean
-  readonly setIncludesNotes: (includesNotes: boolean) => void
-}
+import { SecretsChoice } from "./secrets-choice.tsx"
 
 /** Shares the recording of the open cluster, or of two branches that are being compared. */
-export function ClusterShare({ includesNotes, setIncludesNotes }: Props): ReactNode {
+export function ClusterShare(): ReactNode {
   const t = useText()
   const shared = useStore(sharing, (state) => state.shared)
+  const withoutNotes = useStore(sharing, ({ choices }) => choices.withoutNotes)
   const hasMoments = useWorld(({ moments }) => moments.length > 0)
   const hasNotes = useWorld(({ moments }) => moments.some(({ notes }) => notes))
   const view = useDiagramView((state) => state.view)
@@ -41,15 +34,13 @@ export function ClusterShare({ includesNotes, setIncludesNotes }: Props): ReactN
         <label className="flex items-center gap-2">
           <input
             type="checkbox"
-            checked={includesNotes}
-            onChange={() => {
-              setIncludesNotes(!includesNotes)
-              requestLink({ withoutNotes: includesNotes })
-            }}
+            checked={!withoutNotes}
+            onChange={() => chooseForLink({ withoutNotes: !withoutNotes })}
           />
           {t("share>includeNotes")}
         </label>
       )}
+      <SecretsChoice />
       {shared ? (
         <SharePanel
           link={
@@ -60,7 +51,7 @@ export function ClusterShare({ includesNotes, setIncludesNotes }: Props): ReactN
           embed={{ ...(view !== "cluster" && { view }), ...(isComparison && { panes: "none" }) }}
           notes={omitted}
         >
-          <SaveClusterButton includesNotes={includesNotes} />
+          <SaveClusterButton />
         </SharePanel>
       ) : (
         <p className="text-muted">{t("share>making")}</p>
@@ -89,24 +80,19 @@ function omissions(): readonly (string | false)[] {
   ]
 }
 
-export function SaveClusterButton({ includesNotes }: Pick<Props, "includesNotes">): ReactNode {
+export function SaveClusterButton(): ReactNode {
   const t = useText()
+  const hasFile = useStore(sharing, ({ shared }) => shared?.file !== undefined)
+  if (!hasFile) return null
   return (
     <Button
       icon={Download}
       title={t("share>saveHint")}
       variant="secondary"
-      onClick={() => void saveFile(includesNotes)}
+      onClick={downloadSharedFile}
       data-testid="save-file"
     >
       {t("share>save")}
     </Button>
   )
-}
-
-async function saveFile(includesNotes: boolean): Promise<void> {
-  const session = await saveCluster()
-  if (!session) return
-  const file = includesNotes ? session : withoutNotes(session)
-  download(`orrery-${session.seed}-${Math.floor(session.now / 1e6)}s.json`, file as unknown as Json)
 }

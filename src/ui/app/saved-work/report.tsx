@@ -2,6 +2,7 @@ import { useEffect, useState, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { requestLink, sharing } from "../../cluster/sharing/sharing.ts"
 import { siteLink } from "../../learning/course/page-link.ts"
+import { SecretsOfFiles } from "../../learning/share/authors-secrets.tsx"
 import { ShareWarning } from "../../learning/share/share-panel.tsx"
 import { shareText } from "../../learning/share/share-text.ts"
 import { figureLink, useSharedFigure } from "../../learning/share/shared-figure.ts"
@@ -17,6 +18,7 @@ import { Window } from "../../widgets/window.tsx"
 import { SaveClusterButton } from "./cluster-share.tsx"
 import { reportAddress } from "./report-address.ts"
 import { placeOnScreen, reportFacts } from "./report-facts.ts"
+import { SecretsChoice } from "./secrets-choice.tsx"
 import { useIsAssignedWork } from "../../learning/course/assigned-work.ts"
 
 /** Shows the whole report. Its replay link is the one from Share, without a lecturer's notes. */
@@ -63,10 +65,12 @@ export function ReportDialog(): ReactNode {
           {shareText("report>includeReplay")}
         </label>
       )}
+      {includesReplay && <SecretsChoice />}
+      {includesReplay && ownSource && <SecretsOfFiles text={Object.values(ownSource.files).join("\n---\n")} />}
       {shared?.refused !== undefined && (
         <div className="grid justify-items-start gap-2">
           <ShareWarning testId="share-refused">{t("share>tooLong", { refused: shared.refused })}</ShareWarning>
-          <SaveClusterButton includesNotes={false} />
+          <SaveClusterButton />
         </div>
       )}
       <label className="grid gap-1 text-small text-muted">

@@ -29,13 +29,12 @@ export function Share(): ReactNode {
   const t = useText()
   const subjects = useSubjects()
   const [chosen, setChosen] = useState<Subject["type"] | undefined>(sharing.getState().replay && "cluster")
-  const [includesNotes, setIncludesNotes] = useState(true)
   const subject = subjects.find(({ type }) => type === chosen) ?? subjects[0]
   function formsOf(shown: Subject): ReactNode {
     if ("source" in shown) return <FigureShare source={shown.source} />
     if ("drill" in shown) return <ImportedScenarioShare drill={shown.drill} />
     if ("query" in shown) return <MaterialShare {...shown} />
-    return <ClusterShare includesNotes={includesNotes} setIncludesNotes={setIncludesNotes} />
+    return <ClusterShare />
   }
   return (
     <Window

@@ -37,6 +37,7 @@ import type { DraftFiles, DraftInspected, SolutionWritten } from "../../../worke
 import type { Coached, CoachQuestion } from "../../../worker/protocol/coach.ts"
 import type { ExamResult } from "../../../worker/protocol/grading.ts"
 import type { Compared, Explained, Saved, SaveResponse, Source } from "../../../worker/protocol/time.ts"
+import type { ShareRequest } from "../../../worker/protocol/sharing.ts"
 import type { Path } from "../../../worker/protocol/path.ts"
 import type { RequestsListed, RequestsQuery } from "../../../worker/protocol/request-path.ts"
 import type { Catalog, Files } from "../../../teaching/lessons/contract.ts"
@@ -151,8 +152,15 @@ export const preloadScenario = (seed: number, topology: JsonObject, scenario: Sc
 export const nextRequestId = (): number => pendingRequests.nextId()
 
 /** Asks for a link to the current time. The response is `shared`. */
-export const sendShare = (view: JsonObject, withoutNotes: boolean, compared?: number): void =>
-  handle?.send({ type: "share", view, withoutNotes, compared })
+export const sendShare = (request: Omit<ShareRequest, "type">): void => handle?.send({ type: "share", ...request })
+
+/** The pieces of text of an image, with dots for private values. Undefined if the engine cannot say. */
+export const maskTexts = async (texts: readonly string[]): Promise<readonly string[] | undefined> =>
+  (await (handle && pendingRequests.request(handle, (id) => ({ type: "mask", id, texts }))))?.texts
+
+/** Names the Secrets and passwords in an author's files. */
+export const listSecrets = async (texts: readonly string[]): Promise<readonly string[] | undefined> =>
+  (await (handle && pendingRequests.request(handle, (id) => ({ type: "scenario/secrets", id, texts }))))?.sources
 
 /** Replaces the open simulation (the world). If the engine refuses, the open one stays. */
 export const sendOpening = (request: OpeningRequest): void => handle?.send(request)
@@ -541,6 +549,8 @@ function onMessage(response: WorkerResponse): void {
     case "scenario/debrief":
     case "scenario/write":
     case "scenario/faults":
+    case "scenario/secrets":
+    case "masked":
     case "scenario/inspect":
     case "scenario/solution":
     case "reached":

@@ -10,6 +10,7 @@ import type {
   Listed,
   ScenarioRead,
   ScenarioWritten,
+  SecretsListed,
 } from "../../../worker/protocol/lesson.ts"
 import type { ObjectEditResponse } from "../../../worker/protocol/object-edit.ts"
 import type { Replayed } from "../../../worker/protocol/lecture.ts"
@@ -24,6 +25,7 @@ import type {
   SourceChecked,
   TerminalOutput,
 } from "../../../worker/protocol/protocol.ts"
+import type { Masked } from "../../../worker/protocol/sharing.ts"
 import type { ResultResponse } from "../../../worker/protocol/grading.ts"
 import type { Compared, Explained, SaveResponse } from "../../../worker/protocol/time.ts"
 import { needsNoWorld } from "../../../worker/protocol/needs-no-world.ts"
@@ -71,6 +73,7 @@ interface Replies {
   readonly requests: RequestsListed
   readonly path: PathFound
   readonly replay: Replayed
+  readonly mask: Masked
   readonly until: Reached
   readonly diagnose: Diagnosed
   readonly evaluate: Evaluated
@@ -84,6 +87,7 @@ interface Replies {
   readonly "scenario/debrief": Debriefed
   readonly "scenario/write": ScenarioWritten
   readonly "scenario/faults": FaultsListed
+  readonly "scenario/secrets": SecretsListed
   readonly "scenario/inspect": DraftInspected
   readonly "scenario/solution": SolutionWritten
 }

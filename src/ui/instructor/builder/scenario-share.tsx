@@ -7,6 +7,7 @@ import { ExtraTimeLink } from "../../learning/course/extra-time-link.tsx"
 import { bundleOf } from "../../learning/course/library.ts"
 import { siteLink } from "../../learning/course/page-link.ts"
 import { isTimed } from "../../learning/scenario/time-factor.ts"
+import { SecretsOfFiles } from "../../learning/share/authors-secrets.tsx"
 import { SharePanel, ShareWarning } from "../../learning/share/share-panel.tsx"
 import { shareText } from "../../learning/share/share-text.ts"
 import { linkDataMax, scenarioLink } from "../../navigation/scenario-link-data.ts"
@@ -22,6 +23,7 @@ export function ScenarioShare({ scenario, studentText }: NonNullable<DraftInspec
   return (
     <>
       <p className="text-muted">{t("share>linkAbout")}</p>
+      <SecretsOfFiles text={studentText} />
       <SharePanel
         link={link ?? { refused: shareText("tooLarge", { max: grouped(linkDataMax) }) }}
         isExam={isExam}

@@ -9,6 +9,7 @@ import { errorText } from "../../platform/error-text.ts"
 import { grouped } from "../../view-state/speed.ts"
 import { Button } from "../../widgets/button.tsx"
 import { useText } from "../../widgets/text.ts"
+import { SecretsOfFiles } from "./authors-secrets.tsx"
 import { figureHtml, type SharedFigure } from "./figure-html.ts"
 import { SharePanel, ShareWarning } from "./share-panel.tsx"
 import { shareText } from "./share-text.ts"
@@ -40,6 +41,7 @@ function Forms(figure: SharedFigure): ReactNode {
       <p className="text-muted wrap-anywhere">
         {shareText("figure>about")} {chosen.length > 0 && shareText("figure>values", { values: chosen.join(", ") })}
       </p>
+      <SecretsOfFiles text={Object.values(source.files).join("\n---\n")} />
       <SharePanel
         link={figureLink(figure) ?? { refused: shareText("tooLarge", { max: grouped(linkDataMax) }) }}
         notes={[isEdited && shareText("omitted>edits")]}

@@ -4,7 +4,7 @@ import { startWorker } from "../../../worker/session/start-worker.ts"
 
 const seeds = 3
 
-type Input = Pick<ManifestTestRequest, "manifest" | "choices" | "keepsSecrets">
+type Input = Pick<ManifestTestRequest, "manifest" | "choices">
 
 interface DisruptionTest {
   /** What was tested. */
@@ -12,8 +12,7 @@ interface DisruptionTest {
   readonly answer: ManifestTestResponse | undefined
 }
 
-export const keyOf = ({ manifest, choices, keepsSecrets }: Input): string =>
-  JSON.stringify([manifest, choices, keepsSecrets])
+export const keyOf = ({ manifest, choices }: Input): string => JSON.stringify([manifest, choices])
 
 /** The last test. Its report stays, so that it is still there after a look at one of its failures. */
 export const disruptionTest = createStore<DisruptionTest>()(() => ({ key: undefined, answer: undefined }))

@@ -1,5 +1,5 @@
 // The second part of a test: availability through a rollout, a drain and outages.
-import { useEffect, useState, type ReactNode } from "react"
+import { useEffect, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { hasRequestResult, type DisruptionResult, type Loss, type Report } from "../../../worker/protocol/resilience.ts"
 import type { Choices } from "../../../worker/protocol/start-test.ts"
@@ -16,7 +16,6 @@ import { cancelDisruptions, disruptionTest, keyOf, startDisruptions } from "./di
 interface Props {
   readonly manifest: string
   readonly choices: Choices
-  readonly hasSecrets: boolean
   /** The assumptions that the page shows already. */
   readonly listed: readonly string[]
 }
@@ -27,10 +26,9 @@ function showFailure({ moment }: Loss, title: string): void {
   closeDialog()
 }
 
-export function Disruptions({ manifest, choices, hasSecrets, listed }: Props): ReactNode {
+export function Disruptions({ manifest, choices, listed }: Props): ReactNode {
   const t = useText()
-  const [keepsSecrets, setKeepsSecrets] = useState(false)
-  const key = keyOf({ manifest, choices, keepsSecrets })
+  const key = keyOf({ manifest, choices })
   const answer = useStore(disruptionTest, (state) => (state.key === key ? state.answer : undefined))
   useEffect(() => cancelDisruptions, [key])
   const result = answer?.type === "result" ? answer.result : undefined
@@ -55,17 +53,11 @@ export function Disruptions({ manifest, choices, hasSecrets, listed }: Props): R
             <Button
               variant="secondary"
               data-testid="run-disruptions"
-              onClick={() => startDisruptions({ manifest, choices, keepsSecrets })}
+              onClick={() => startDisruptions({ manifest, choices })}
             >
               {t("resilience>run")}
             </Button>
           )
-        )}
-        {hasSecrets && !isLive && (
-          <label className="flex items-center gap-1.5 text-small text-muted">
-            <input type="checkbox" checked={keepsSecrets} onChange={({ target }) => setKeepsSecrets(target.checked)} />
-            {t("resilience>keepSecrets")}
-          </label>
         )}
       </ButtonRow>
       {result?.ok === true && (

@@ -77,7 +77,7 @@ const assumed = () => screen.queryAllByRole("listitem").flatMap(({ dataset }) =>
 
 function report(more: Partial<StartReport> = {}) {
   const lists = { findings: [], assumptions: [], observations: [], notices: [], tracks: [trackOf("web")] }
-  send({ ok: true, value: { ...lists, objects: 1, isValid: true, hasSecrets: false, isComplete: true, ...more } })
+  send({ ok: true, value: { ...lists, objects: 1, isComplete: true, ...more } })
 }
 
 /** Pastes the manifest, after the worker has warmed up. */
@@ -318,21 +318,18 @@ describe("the disruptions", () => {
     send({ type: "result", result: { ok: true, value } })
   }
 
-  test.each([{ isValid: false }, { tracks: [{ ...trackOf("web"), subject: "pod" as const }] }])(
-    "are not offered for %j",
-    async (more) => {
-      await open(more)
-      expect(screen.queryByTestId("disruptions")).toBeNull()
-    },
-  )
+  test.each([
+    { findings: [{ line: 1, isCertain: true, track: trackOf("web") }] },
+    { tracks: [{ ...trackOf("web"), subject: "pod" as const }] },
+  ])("are not offered for %j", async (more) => {
+    await open(more)
+    expect(screen.queryByTestId("disruptions")).toBeNull()
+  })
 
   test("run in a worker of their own, with progress, until they are cancelled", async () => {
-    await open({ hasSecrets: true })
-    fireEvent.click(screen.getByRole("checkbox"))
+    await open({})
     await press("Run the disruptions")
-    expect(workers[1]?.requests).toEqual([
-      { type: "test-manifest", seeds: 3, manifest, choices: {}, keepsSecrets: true },
-    ])
+    expect(workers[1]?.requests).toEqual([{ type: "test-manifest", seeds: 3, manifest, choices: {} }])
     expect(textsAt("[data-testid=disruptions] output")).toEqual(["Starting a cluster and running the first trial…"])
     send({ type: "progress", done: 1, total: 12 })
     expect(textsAt("[data-testid=disruptions] output")).toEqual(["Running: 1 of 12 trials finished"])

@@ -1,6 +1,13 @@
 // What a test has found, from the verdict down to the assumptions.
 import { useState, type ReactNode } from "react"
-import type { Choices, Observation, StartReport, Symptom } from "../../../worker/protocol/start-test.ts"
+import { summaryOf, verdictOf } from "../../../messages/test-verdict.ts"
+import {
+  stopsAnywhere,
+  type Choices,
+  type Observation,
+  type StartReport,
+  type Symptom,
+} from "../../../worker/protocol/start-test.ts"
 import { answerUrl, hasAnswers } from "../../platform/site-url.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
@@ -9,7 +16,6 @@ import { Disruptions } from "./disruptions.tsx"
 import { Findings } from "./findings.tsx"
 import { LineLink } from "./line-link.tsx"
 import type { TestInput } from "./start-tester.ts"
-import { summaryOf, verdictOf } from "./verdict.ts"
 
 interface Props {
   readonly report: StartReport
@@ -23,11 +29,10 @@ interface Props {
 
 export function Report({ report, tested, isCurrent, choices, onChoose }: Props): ReactNode {
   const t = useText()
-  const { notices, observations, assumptions, findings, tracks, hasSecrets, isValid, isComplete } = report
+  const { notices, observations, assumptions, findings, tracks, isComplete } = report
   const [chosen, setChosen] = useState<Symptom | "none">()
   const symptom = chosen === "none" ? undefined : (chosen ?? observations[0]?.symptom)
-  const canBeDisrupted =
-    isValid && tracks.some(({ subject }) => subject === "request") && !findings.some(({ isCertain }) => isCertain)
+  const canBeDisrupted = !stopsAnywhere(report) && tracks.some(({ subject }) => subject === "request")
   return (
     <div className="grid grid-cols-1 gap-4 p-4 @4xl:px-5">
       <header className="flex items-baseline gap-3">
@@ -57,12 +62,7 @@ export function Report({ report, tested, isCurrent, choices, onChoose }: Props):
         <Assumptions {...{ assumptions, symptom, choices, onChoose }} onSymptom={(next) => setChosen(next ?? "none")} />
       )}
       {canBeDisrupted && (
-        <Disruptions
-          manifest={tested.text}
-          choices={tested.choices}
-          hasSecrets={hasSecrets}
-          listed={assumptions.map(({ text }) => text)}
-        />
+        <Disruptions manifest={tested.text} choices={tested.choices} listed={assumptions.map(({ text }) => text)} />
       )}
     </div>
   )

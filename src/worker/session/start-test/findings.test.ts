@@ -82,7 +82,7 @@ test("a crash is in doubt if the Pod has a claim, which is empty here", () => {
 const reader: Reader = {
   objects: [workloadOf("Deployment", pod())],
   lineAt: ({ path }) => (path === "" ? 1 : 7),
-  hideSecrets: (text) => text.replaceAll("postgres", "[hidden]"),
+  hideSecrets: (text) => text.replaceAll("hunter2", "[hidden]"),
 }
 
 describe("a finding", () => {
@@ -125,28 +125,25 @@ describe("a finding", () => {
     expect(withoutRepeats([...distinct, findingOf(stop("port", { value: "other" }))])).toEqual(distinct)
   })
 
-  test("has no generated name, and a Secret's value only where it names something", () => {
+  test("has no generated name, and no Secret's value", () => {
     const name = "web-5d7f9c6b8-x2k4z"
     const gate: Gate = {
       ...stop("running"),
-      sentences: [
-        "postgres",
-        words("a", { pod: name, container: "postgres", message: "postgres", other: `my-${name}` }),
-      ],
+      sentences: ["hunter2", words("a", { pod: name, container: "hunter2", message: "hunter2", other: `my-${name}` })],
       evidence: {
         cards: [{ kind: "Pod", name }],
-        rows: [alone(fact("a", "postgres")), alone(fact("image", "postgres"))],
+        rows: [alone(fact("a", "hunter2")), alone(fact("image", "hunter2"))],
         command: `kubectl logs ${name}`,
       },
     }
     expect(forReader(trackOf(gate), reader).gates[0]).toMatchObject({
       sentences: [
         "[hidden]",
-        { about: { pod: "web-…", container: "postgres", message: "[hidden]", other: `my-${name}` } },
+        { about: { pod: "web-…", container: "[hidden]", message: "[hidden]", other: `my-${name}` } },
       ],
       evidence: {
         cards: [{ name: "web-…" }],
-        rows: [{ left: { value: "[hidden]" } }, { left: { value: "postgres" } }],
+        rows: [{ left: { value: "[hidden]" } }, { left: { value: "[hidden]" } }],
         command: "kubectl logs -l app=web",
       },
     })

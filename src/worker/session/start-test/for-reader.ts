@@ -1,6 +1,6 @@
 // Rewrites a track of the test's cluster for the owner of the text, whose own cluster has other Pods.
 import { nameOf } from "../../../core/base/json-path.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
+import { mapStrings, type JsonObject } from "../../../core/base/json.ts"
 import type { Evidence, Fact, Field, Gate, Track, Words } from "../../../teaching/path/contract.ts"
 import { podsOf } from "../../../teaching/resilience/assumptions/images.ts"
 import { kindOf } from "../../../teaching/resilience/manifest.ts"
@@ -9,7 +9,7 @@ import { podSpecOf } from "../../../teaching/resilience/pod-specs.ts"
 export interface Reader {
   readonly objects: readonly JsonObject[]
   readonly lineAt: (field: Field) => number | undefined
-  /** Takes the values of Secrets out of a program's output. */
+  /** Takes passwords and the values of Secrets out of a text. */
   readonly hideSecrets: (text: string) => string
 }
 
@@ -26,25 +26,14 @@ function withPodsAs(text: string, objects: readonly JsonObject[], nameFor: (work
   }, text)
 }
 
-/** A Secret's value is often a word that also names something, such as "postgres". Such a name is no leak. */
-const isName = (name: string): boolean =>
-  /^(name|namespace|kind|object|container|pod|source|entry|node|text|field|context|image|selector|labels)$|\.name$|^key$/.test(
-    name,
-  )
-
 export function forReader(track: Track, { objects, lineAt, hideSecrets }: Reader): Track {
-  const general = (text: string): string => withPodsAs(text, objects, (workload) => `${nameOf(workload)}-…`)
-  const valueOf = (name: string, text: string): string => general(isName(name) ? text : hideSecrets(text))
-  const sentenceOf = (sentence: Words): Words => {
-    if (typeof sentence === "string") return hideSecrets(sentence)
-    const values = Object.entries(sentence.about).map(
-      ([name, value]) => [name, typeof value === "string" ? valueOf(name, value) : value] as const,
-    )
-    return { ...sentence, about: Object.fromEntries(values) }
-  }
+  const general = (text: string): string =>
+    hideSecrets(withPodsAs(text, objects, (workload) => `${nameOf(workload)}-…`))
+  const sentenceOf = (sentence: Words): Words =>
+    typeof sentence === "string" ? hideSecrets(sentence) : { ...sentence, about: mapStrings(sentence.about, general) }
   const factOf = ({ label, value }: Fact): Fact => ({
-    label,
-    value: typeof value === "string" ? valueOf(typeof label === "string" ? label : label.say, value) : value,
+    label: typeof label === "string" ? hideSecrets(label) : label,
+    value: typeof value === "string" ? general(value) : value,
   })
   const evidenceOf = ({ cards: [left, right], rows, field, command }: Evidence): Evidence => {
     const first = { ...left, name: general(left.name) }
@@ -57,7 +46,10 @@ export function forReader(track: Track, { objects, lineAt, hideSecrets }: Reader
       })),
       field: field && { ...field, applied: undefined, line: lineAt(field) },
       command:
-        command && withPodsAs(command, objects, (object) => (command.includes(" debug ") ? "POD" : podsOf({ object }))),
+        command &&
+        hideSecrets(
+          withPodsAs(command, objects, (object) => (command.includes(" debug ") ? "POD" : podsOf({ object }))),
+        ),
     }
   }
   const gateOf = (gate: Gate): Gate => ({
@@ -65,5 +57,5 @@ export function forReader(track: Track, { objects, lineAt, hideSecrets }: Reader
     sentences: gate.sentences.map(sentenceOf),
     evidence: gate.evidence && evidenceOf(gate.evidence),
   })
-  return { ...track, gates: track.gates.map(gateOf) }
+  return { ...track, label: sentenceOf(track.label), gates: track.gates.map(gateOf) }
 }

@@ -8,8 +8,13 @@ import type { Assumption, Choices } from "../../../teaching/resilience/assumptio
 import { kindOf, namespaceOf } from "../../../teaching/resilience/manifest.ts"
 import { isExported, isMadeByCluster, portable } from "../../../teaching/resilience/reading/assigned-fields.ts"
 import { observationsIn } from "../../../teaching/resilience/reading/observations.ts"
-import { lineOf, readPasted, type Pasted, type Source } from "../../../teaching/resilience/reading/pasted.ts"
-import { secretFilter } from "../../../teaching/resilience/secrets.ts"
+import {
+  lineOf,
+  readPasted,
+  secretHider,
+  type Pasted,
+  type Source,
+} from "../../../teaching/resilience/reading/pasted.ts"
 import { limitExceededBy } from "../../../teaching/resilience/test-cluster.ts"
 import type { Finding, ListedAssumption, StartReport, StartTestResponse } from "../../protocol/start-test.ts"
 import { assumedInReading } from "./assumed-in-reading.ts"
@@ -35,14 +40,14 @@ export function* testStart(text: string, choices: Choices = {}): Generator<Start
   const all = pasted.sources.map(({ object }) => object)
   const own = pasted.sources.filter(({ object }) => !isMadeByCluster(object, all))
   if (own.length > objectsMax)
-    return yield refusal(`The paths are drawn for at most ${objectsMax} objects, and the text has ${own.length}.`)
+    return yield refusal(`The test takes at most ${objectsMax} objects, and the text has ${own.length}.`)
   const tooLarge = limitExceededBy(own.map(({ object }) => object))
   if (tooLarge !== undefined) return yield refusal(tooLarge)
 
   const validated = validate(own, pasted.unreadable)
   const reader: Reader = {
     objects: validated.objects,
-    hideSecrets: secretFilter(pasted),
+    hideSecrets: secretHider(pasted),
     lineAt(field) {
       const source = sourceOf(field, validated.sources)
       return source && lineOf(source, field.path)
@@ -59,7 +64,6 @@ export function* testStart(text: string, choices: Choices = {}): Generator<Start
     observations: observationsIn(pasted).map((each) => ({ ...each, text: reader.hideSecrets(each.text) })),
     tracks: tracksOf(run, invalid, reader),
     assumptions: [...run.assumptions.map((each) => listed(each, reader)), ...assumedInReading(pasted)],
-    isValid: !invalid.some(({ isCertain }) => isCertain),
   }
   let findings: readonly Finding[] = []
   for (let count = 1; ; count++) {
@@ -88,10 +92,15 @@ function tracksOf(run: Run, invalid: readonly Finding[], reader: Reader): readon
   return all.filter(({ id }, i) => all.findIndex((each) => each.id === id) === i)
 }
 
-const listed = ({ fields: [field], gate: _gate, ...assumption }: Assumption, { lineAt }: Reader): ListedAssumption => ({
-  ...assumption,
-  line: field && lineAt(field),
-})
+function listed({ fields: [field], gate: _gate, ...assumption }: Assumption, reader: Reader): ListedAssumption {
+  const { text, command } = assumption
+  return {
+    ...assumption,
+    text: reader.hideSecrets(text),
+    ...(command && { command: reader.hideSecrets(command) }),
+    line: field && reader.lineAt(field),
+  }
+}
 
 const inOrder = (a: Finding, b: Finding): number =>
   Number(a.isOutdated ?? 0) - Number(b.isOutdated ?? 0) ||
@@ -106,13 +115,12 @@ function sourceOf({ kind, name, namespace }: Field, sources: readonly Source[]):
 
 function aboutText(
   pasted: Pasted,
-): Omit<StartReport, "observations" | "findings" | "tracks" | "assumptions" | "isValid" | "isComplete"> {
+): Omit<StartReport, "observations" | "findings" | "tracks" | "assumptions" | "isComplete"> {
   const objects: readonly JsonObject[] = pasted.sources.map(({ object }) => object)
   const copy = objects.some(isExported) ? portable(objects).map(toYaml).join("---\n") : ""
   return {
     objects: objects.length + pasted.unreadable.length,
     notices: pasted.notices,
     portableCopy: copy || undefined,
-    hasSecrets: objects.some((object) => kindOf(object) === "Secret"),
   }
 }

@@ -7,7 +7,7 @@ import type { History } from "../../history/history.ts"
 import type { ReplayWarning } from "../../protocol/what-if.ts"
 import { runThrough, scratchCopy, type ScratchCopy } from "../scratch-copy.ts"
 import { connectionLost } from "../terminal-output.ts"
-import { podWordsIn, replacePodWords, ReplicaPairs, replicasIn, type Replica } from "./replicas.ts"
+import { podWordsIn, replacePodWords, ReplicaPairs, replicasIn, type Replica } from "../../../world/history/replicas.ts"
 import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 
 /** A command that still runs after this time is taken to be valid. */

@@ -1,10 +1,10 @@
 // Applies archive/errata.yaml to tasks and incidents that nobody can edit any more: those of an archived edition, and
 // the copies in exported files and recordings.
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
+import { mapStrings, type JsonObject } from "../../../core/base/json.ts"
 import { errata as builtinErrata } from "./entries.ts"
 import type { Change, Errata } from "./format.ts"
-import { filled, mapTexts, match, type Values } from "./pattern.ts"
+import { filled, match, type Values } from "./pattern.ts"
 
 /** The students' copy of an incident has no code, so it is recognised by the steps that the generator writes. */
 const incident = { timeline: ["prepare", "users", "healthy", "cause", "alert"].map((name) => ({ name })) }
@@ -47,7 +47,7 @@ function changed(part: JsonObject, { replace = [], withdraw = [], advise }: Chan
 
 /** `right` may contain `wrong`, so the places that are right already are left alone. */
 const replaced = (part: JsonObject, wrong: string, right: string): JsonObject =>
-  mapTexts(part, (text) =>
+  mapStrings(part, (text) =>
     (right.includes(wrong) ? text.split(right) : [text]).map((piece) => piece.split(wrong).join(right)).join(right),
   )
 

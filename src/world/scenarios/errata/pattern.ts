@@ -1,5 +1,5 @@
 // The patterns by which an erratum recognises a generated script, and reads the names that its seed picked.
-import { isObject, type Json } from "../../../core/base/json.ts"
+import { isObject, mapStrings, type Json } from "../../../core/base/json.ts"
 
 /** The text that each placeholder stands for. */
 export type Values = Readonly<Record<string, string>>
@@ -7,19 +7,9 @@ export type Values = Readonly<Record<string, string>>
 const placeholder = /<<([\w.]+)>>/g
 const wildcard = /<<([\w.]+|\*)>>/
 
-/** Applies `change` to every string in a value. */
-export function mapTexts<T extends Json>(value: T, change: (text: string) => string): T {
-  const map = (part: Json): Json => {
-    if (typeof part === "string") return change(part)
-    if (Array.isArray(part)) return (part as readonly Json[]).map(map)
-    return isObject(part) ? Object.fromEntries(Object.entries(part).map(([key, inner]) => [key, map(inner)])) : part
-  }
-  return map(value) as T
-}
-
 /** Replaces the placeholders that have a value. */
 export const filled = <T extends Json>(template: T, values: Values): T =>
-  mapTexts(template, (text) => text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole))
+  mapStrings(template, (text) => text.replaceAll(placeholder, (whole, name: string) => values[name] ?? whole))
 
 export const hasPlaceholder = (value: Json): boolean => wildcard.test(JSON.stringify(value))
 

@@ -1,5 +1,6 @@
 import { strToU8, zipSync } from "fflate"
 import { drawSvg } from "../../../stage/diagram/export/image.ts"
+import { maskTexts } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { fileNameOf } from "../../../platform/download.ts"
 import { jumpToStep } from "../presenter.ts"
@@ -24,7 +25,8 @@ export async function zipImages(signal: AbortSignal): Promise<Blob> {
   const notes = moments.flatMap((moment, i) =>
     moment.notes?.trim() ? [`## ${nameOf(moment, i)}\n\n${moment.notes}\n`] : [],
   )
-  if (notes.length > 0) files["notes.md"] = strToU8(notes.join("\n"))
+  const [markdown] = (await maskTexts([notes.join("\n")])) ?? []
+  if (markdown) files["notes.md"] = strToU8(markdown)
   signal.throwIfAborted()
   return new Blob([zipSync(files, { level: 0 }) as Uint8Array<ArrayBuffer>], { type: "application/zip" })
 }

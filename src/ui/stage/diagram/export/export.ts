@@ -13,7 +13,7 @@ export async function exportView(format: "png" | "svg"): Promise<void> {
     const font = await embeddedPageFont()
     const panel = document.querySelector<HTMLElement>("#diagram-view")
     if (!panel) return
-    const markup = toSvg(panel.querySelector<HTMLElement>("[data-export]") ?? panel, panel.ariaLabel ?? "", font)
+    const markup = await toSvg(panel.querySelector<HTMLElement>("[data-export]") ?? panel, panel.ariaLabel ?? "", font)
     const image = format === "svg" ? svgBlob(markup) : await (await drawSvg(markup, pngScale)).convertToBlob()
     downloadBlob(`orrery-${diagramView.getState().view}.${format}`, image)
   } catch (error) {

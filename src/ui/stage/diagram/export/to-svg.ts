@@ -1,5 +1,6 @@
 // Screenshot libraries wrap HTML in a <foreignObject>, which slide and drawing programs do not render.
 // The views use only boxes, text and inline SVG, so they are redrawn here with plain SVG elements.
+import { markupOf } from "./markup.ts"
 
 type Attributes = Readonly<Record<string, string | number>>
 
@@ -13,7 +14,7 @@ function append(parent: Element, tag: string, attributes: Attributes = {}): SVGE
 const boundsOf = ({ x, y, width, height }: DOMRect) => ({ x, y, width, height })
 
 /** A standalone SVG document of an element as it is laid out now. Elements with `data-no-export` are left out. */
-export function toSvg(root: HTMLElement, title: string, css: string): string {
+export function toSvg(root: HTMLElement, title: string, css: string): Promise<string> {
   // A sticky heading is in its own place only at the top.
   const scrollTop = root.parentElement?.scrollTop ?? 0
   root.parentElement?.scrollTo({ top: 0 })
@@ -21,16 +22,18 @@ export function toSvg(root: HTMLElement, title: string, css: string): string {
   const contents = [...root.querySelectorAll("[data-export-bounds]")]
   const isWhole = contents.length === 1 && root.querySelector("table") === null
   const bounds = ((isWhole && contents[0]) || root).getBoundingClientRect()
-  const markup = drawDocument(root, title, css, { clips: 0, isWhole, isScreen: false, bounds })
+  const svg = drawDocument(root, title, css, { clips: 0, isWhole, isScreen: false, bounds })
   root.parentElement?.scrollTo({ top: scrollTop })
-  return markup
+  return markupOf(svg)
 }
 
 /** Like `toSvg`, but as the screen shows it: cut off at each pane, with the selection and the messages in flight. */
-export const screenToSvg = (root: HTMLElement, title: string, css: string): string =>
-  drawDocument(root, title, css, { clips: 0, isWhole: false, isScreen: true, bounds: root.getBoundingClientRect() })
+export const screenToSvg = (root: HTMLElement, title: string, css: string): Promise<string> =>
+  markupOf(
+    drawDocument(root, title, css, { clips: 0, isWhole: false, isScreen: true, bounds: root.getBoundingClientRect() }),
+  )
 
-function drawDocument(root: HTMLElement, title: string, css: string, drawing: Drawing): string {
+function drawDocument(root: HTMLElement, title: string, css: string, drawing: Drawing): SVGElement {
   const { x, y, width, height } = drawing.bounds
   const svg = append(document.createElement("div"), "svg", {
     width,
@@ -42,7 +45,7 @@ function drawDocument(root: HTMLElement, title: string, css: string, drawing: Dr
   append(svg, "style").textContent = `${css}text{font-variant-ligatures:no-contextual}`
   append(svg, "rect", { x, y, width, height, ...paint("fill", getComputedStyle(document.body).backgroundColor) })
   drawElement(root, svg, 1, drawing)
-  return new XMLSerializer().serializeToString(svg)
+  return svg
 }
 
 interface Drawing {

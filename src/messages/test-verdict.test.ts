@@ -1,5 +1,5 @@
 import { expect, it } from "vitest"
-import { summaryOf, verdictOf } from "./verdict.ts"
+import { summaryOf, verdictOf } from "./test-verdict.ts"
 
 const reportWith = (fields: object) =>
   ({ objects: 1, findings: [], tracks: [], assumptions: [], notices: [], observations: [], ...fields }) as never

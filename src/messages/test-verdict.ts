@@ -1,7 +1,7 @@
-// The two sentences that sum up a report.
-import type { Text } from "../../../messages/format.ts"
-import type { GateState } from "../../../worker/protocol/path.ts"
-import type { Choices, ListedAssumption, StartReport, Symptom } from "../../../worker/protocol/start-test.ts"
+// The two sentences that sum up the test of a manifest.
+import type { Text } from "./format.ts"
+import type { GateState } from "../worker/protocol/path.ts"
+import type { Choices, ListedAssumption, StartReport, Symptom } from "../worker/protocol/start-test.ts"
 
 const hasGate = ({ tracks }: StartReport, expected: GateState): boolean =>
   tracks.some(({ gates }) => gates.some(({ state }) => state === expected))

@@ -1,9 +1,9 @@
 // Matches the Pods of two runs, whose generated names and addresses differ.
-import { isObject, type Json } from "../../../core/base/json.ts"
-import type { Kernel } from "../../../core/sim/kernel.ts"
-import type { Body } from "../../../core/sim/types.ts"
-import { journalOf, type PodFacts } from "../../../world/cluster/journal/journal.ts"
-import { readTracks } from "../../../world/history/tracks.ts"
+import { isObject, type Json } from "../../core/base/json.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { Body } from "../../core/sim/types.ts"
+import { journalOf, type PodFacts } from "../cluster/journal/journal.ts"
+import { readTracks } from "./tracks.ts"
 
 export interface Replica extends PodFacts {
   readonly name: string

@@ -1,0 +1,57 @@
+// Reaches the texts inside a text: base64, as in a Secret's `data`, and the archives in which dropped folders are recorded.
+import { base64OfBytes, bytesIn } from "../../core/base/base64.ts"
+import { fileBytesOf, fileTextOf, isBinary } from "../../core/base/binary-text.ts"
+import { readTar, writeTar } from "../../core/base/tar-format.ts"
+import { gunzip, gzip, isGzip } from "../../machine/shell/gzip.ts"
+
+/** Base64 on one line, or wrapped as the `base64` command does. */
+export const base64Run =
+  /(?<![A-Za-z\d+/])(?:(?:[A-Za-z\d+/]{64}|[A-Za-z\d+/]{76})\r?\n[ \t]*(?=[A-Za-z\d+/=]+(?![\w:.-])))*[A-Za-z\d+/]+={0,2}/g
+
+/** A chart's archive, in a dropped folder, with a Secret that holds encoded credentials. */
+const depthMax = 8
+
+export const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z\d+/]+={0,2}$/.test(text)
+
+export const encoded = (text: string): string => base64OfBytes(fileBytesOf(text))
+
+export const decoded = (digits: string): string => fileTextOf(bytesIn(digits))
+
+/** Whether a text can be read, as opposed to the bytes that result from decoding an ordinary word. */
+export const isReadable = (text: string): boolean => !isBinary(text) && !/[^\P{Cc}\t\r\n]/u.test(text)
+
+const isTar = (text: string): boolean => text.slice(0, 262).includes("\0ustar")
+
+/** Applies `change` to a text and to every text that is encoded in it. What does not change keeps its encoding. */
+export function mapTexts(text: string, change: (plain: string) => string, depth = 0): string {
+  const inner = (each: string): string => (depth < depthMax ? mapTexts(each, change, depth + 1) : each)
+  const unpacked = isGzip(text) && gunzip(text)
+  if (typeof unpacked === "string") {
+    const changed = inner(unpacked)
+    return changed === unpacked ? text : gzip(changed)
+  }
+  const entries = isTar(text) && readTar(text)
+  if (entries) {
+    const changed = entries.map((entry) => ({ ...entry, name: change(entry.name), text: inner(entry.text) }))
+    const isSame = changed.every((entry, i) => entry.name === entries[i]?.name && entry.text === entries[i].text)
+    return isSame ? text : writeTar(changed, 0)
+  }
+  const innerOfBase64 = (run: string): string => {
+    const digits = run.length < 8 ? "" : run.replaceAll(/\s/g, "")
+    const plain = isBase64(digits) ? decoded(digits) : ""
+    const changed = plain !== "" && (isReadable(plain) || isGzip(plain) || isTar(plain)) ? inner(plain) : plain
+    return changed === plain ? run : encoded(changed)
+  }
+  // The digits of an archive are not text, and could spell a short value by chance.
+  return (text.startsWith("H4sI") && isBase64(text) ? text : change(text)).replaceAll(base64Run, innerOfBase64)
+}
+
+/** A text, and every text that is encoded in it. */
+export function textsIn(text: string): readonly string[] {
+  const texts: string[] = []
+  mapTexts(text, (plain) => {
+    texts.push(plain)
+    return plain
+  })
+  return texts
+}

@@ -1,0 +1,72 @@
+// Makes the copy of a recording that other people get. See README.md.
+import { deepFreeze } from "../../core/base/freeze.ts"
+import { stringsIn } from "../../core/base/json.ts"
+import type { Sliced } from "../../core/base/slices.ts"
+import type { Input, Saved } from "../../core/sim/recording.ts"
+import { outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
+import { replacePodWords, ReplicaPairs, replicasIn } from "../history/replicas.ts"
+import { inspectRecording, keyOf } from "./inspect-recording.ts"
+import { sourcesIn } from "./private-values.ts"
+import { Replayer } from "./replay.ts"
+import { differencesFrom } from "./results.ts"
+import { scriptsOf, withChangedTexts } from "./user-texts.ts"
+
+export interface FilteredCopy {
+  readonly saved: Saved
+  /** Where the replaced values came from, such as "Secret db". If there are none, the copy is the recording itself. */
+  readonly replaced: readonly string[]
+  /** The Secrets and passwords that a lesson or scenario starts with. They stay, because goals may check them. */
+  readonly authors: readonly string[]
+  /** How the copy turns out differently at the saved moment. Undefined if it could not be replayed that far. */
+  readonly differences: readonly OutcomeDifference[] | undefined
+}
+
+export function* filteredCopy(original: Saved): Sliced<FilteredCopy> {
+  const { filter, results, namedPods, stops } = yield* inspectRecording(original)
+  const authors = sourcesIn(stringsIn(scriptsOf(original).map(({ manifests }) => manifests)))
+  if (filter.sources.length === 0) return { saved: original, replaced: [], authors, differences: [] }
+  const replace = (text: string): string => filter.replace(text)
+  const { hash: _hash, outcomes: _outcomes, ...unchecked } = original
+  let saved = withChangedTexts(unchecked, replace)
+  let differences: FilteredCopy["differences"]
+  const replayer = new Replayer()
+  for (const stop of results ? stops : []) {
+    const pairs = new ReplicaPairs()
+    const renamed = new Map<number, Input>()
+    yield* replayer.replay(saved, stop, {
+      // A Pod's name comes from a hash of its template, which may have had a password.
+      beforeInput(input, kernel) {
+        const pods = namedPods.get(keyOf(stop.branch, input)) ?? []
+        if (pods.length === 0) return input
+        const names = new Map<string, string>()
+        for (const pod of pods) {
+          const other = pairs.counterpartOf(pod, replicasIn(kernel))
+          if (other) names.set(pod.name, other.name).set(pod.ip, other.ip || pod.ip)
+        }
+        const changed = deepFreeze({ ...input, body: replacePodWords(input.body, (word) => names.get(word) ?? word) })
+        renamed.set(input.number, changed)
+        return changed
+      },
+      atSavedMoment(kernel, inputs) {
+        differences = results && differencesFrom(results, replace, kernel, inputs)
+        saved = { ...saved, outcomes: outcomesOf(kernel, inputs) }
+      },
+    })
+    const branches = saved.branches.map((branch) =>
+      branch.id === stop.branch
+        ? { ...branch, inputs: branch.inputs.map((input) => renamed.get(input.number) ?? input) }
+        : branch,
+    )
+    saved = { ...saved, branches }
+  }
+  return { saved, replaced: filter.sources.map(replace), authors, differences }
+}
+
+/** Completes "The link …", for the command line and the library. Undefined if the copy turns out the same. */
+export function differenceText({ differences }: FilteredCopy): string | undefined {
+  if (!differences) return "could not be replayed with the placeholders, and may turn out differently"
+  const [first] = differences
+  return (
+    first && `turns out differently with the placeholders (${first.subject}: ${first.recorded}, now ${first.replayed})`
+  )
+}

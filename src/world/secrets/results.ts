@@ -1,0 +1,57 @@
+// What is compared between a recording and its filtered copy.
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { nameOf, numberAt, textAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import type { Input, Outcomes } from "../../core/sim/recording.ts"
+import { servedUnder } from "../cluster/observe.ts"
+import { compareOutcomes, outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
+import { podLook } from "../cluster/pod-look.ts"
+import type { FlowState, TrafficState } from "../traffic/types.ts"
+
+export interface Results {
+  readonly outcomes: Outcomes
+  /** What a stored recording's outcomes leave out, and a replaced value may break. */
+  readonly others: Readonly<Record<string, string>>
+}
+
+export function resultsOf(kernel: Kernel, inputs: readonly Input[]): Results {
+  const titleOf = (object: JsonObject): string =>
+    `${textAt(object, "kind")} ${textAt(object, "metadata", "namespace")}/${nameOf(object)}`
+  const pods = (servedUnder(kernel, "/registry/pods/") as readonly Pod[])
+    .filter(({ metadata }) => !metadata.ownerReferences?.length)
+    .map((pod) => [titleOf(pod), podLook(pod, false)] as const)
+  const jobs = servedUnder(kernel, "/registry/jobs/").map(
+    (job) => [titleOf(job), `${numberAt(job, "status", "succeeded")} succeeded`] as const,
+  )
+  const [traffic] = kernel.inspect("traffic") as readonly TrafficState[]
+  const flows = Object.values(traffic?.flows ?? {}).map(
+    (flow) => [`Traffic to ${flow.spec.target}`, answeredIn(flow)] as const,
+  )
+  return { outcomes: outcomesOf(kernel, inputs), others: Object.fromEntries([...pods, ...jobs, ...flows]) }
+}
+
+/** Pods with other names have other timings, so the exact count may differ. */
+function answeredIn({ answered, failed }: FlowState): string {
+  if (failed === 0) return "no request fails"
+  return answered === 0 ? "every request fails" : "some requests fail"
+}
+
+/** `rename` gives a subject of the original the name that it has in the copy. */
+export function differencesFrom(
+  original: Results,
+  rename: (subject: string) => string,
+  kernel: Kernel,
+  inputs: readonly Input[],
+): readonly OutcomeDifference[] {
+  const renamed = (results: Results["others"]): readonly (readonly [string, string])[] =>
+    Object.entries(results).map(([subject, result]) => [rename(subject), result])
+  const { actions, state } = original.outcomes
+  const { others } = resultsOf(kernel, inputs)
+  return [
+    ...compareOutcomes({ actions, state: Object.fromEntries(renamed(state)) }, kernel, inputs),
+    ...renamed(original.others)
+      .map(([subject, recorded]) => ({ subject, recorded, replayed: others[subject] ?? "missing" }))
+      .filter(({ recorded, replayed }) => recorded !== replayed),
+  ]
+}
