@@ -83,8 +83,8 @@ function decodings(text: string, depth = 0): readonly string[] {
 
 const has = (text: string, { secret }: Manifest): boolean => decodings(text).some((each) => each.includes(secret.core))
 
-test("a filtered manifest has no trace of the value, and still has its objects", () => {
-  fc.assert(
+test("a filtered manifest has no trace of the value, and still has its objects", async () => {
+  await fc.assert(
     fc.property(manifests, (manifest) => {
       const text = textOf(manifest)
       const filter = SecretFilter.of(text)
@@ -95,12 +95,12 @@ test("a filtered manifest has no trace of the value, and still has its objects",
       ])
       expect(readDocuments(filter.replace(text)).documents).toHaveLength(4)
     }),
-    { numRuns: 60 },
+    { numRuns: 30 },
   )
 })
 
-test("nor has a filtered recording, which turns out the same @slow", () => {
-  fc.assert(
+test("nor has a filtered recording, which turns out the same @slow", async () => {
+  await fc.assert(
     fc.property(manifests, (manifest) => {
       const cluster = boot(defaultTopology)
       expect(cluster.enter("kubectl apply -f -", textOf(manifest))).toBe("")

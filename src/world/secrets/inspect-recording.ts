@@ -88,7 +88,7 @@ function stopsOf({ branches, branch: shownBranch, now }: Saved): readonly Stop[]
 
 function secretsWrittenAfter(kernel: Kernel, after: number): { revision: number; secrets: readonly JsonObject[] } {
   const { revision, changes } = changesAfter(kernel, after)
-  const isUsers = (secret: JsonObject): boolean => !/^helm\.sh\//.test(textAt(secret, "type"))
+  const isUsers = (secret: JsonObject): boolean => !textAt(secret, "type").startsWith("helm.sh/")
   const secrets = changes.flatMap(({ key, object }) => (key.startsWith("secrets/") && object ? [object] : []))
   return { revision, secrets: secrets.filter(isUsers) }
 }

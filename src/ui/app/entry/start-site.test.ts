@@ -1,5 +1,6 @@
 // Saving and opening as a whole: each test loads the page's modules afresh, with a fake browser, engine and clock.
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest"
+import type { ShareRequest } from "../../../worker/protocol/sharing.ts"
 import { micros } from "../../../core/base/time.ts"
 import { firstLesson } from "../../../teaching/lessons/content.ts"
 import type { WorkerResponse } from "../../../worker/protocol/protocol.ts"
@@ -566,7 +567,7 @@ describe("a scenario", () => {
 test("a refused request for a link shows its reason", async () => {
   const page = await loadPage()
   page.share()
-  await page.respond({ type: "refused", id: page.sent("share")[0]?.id, why: refused.why, shared: true })
+  await page.respond({ type: "refused", id: (page.sent("share")[0] as ShareRequest).id, why: refused.why, shared: true })
   expect(page.sharing.getState()).toMatchObject({ isOpen: true, shared: { refused: "bad" } })
 })
 
@@ -574,7 +575,7 @@ test("a link that was requested with other choices is not shown", async () => {
   const page = await loadPage()
   page.share()
   page.share()
-  const [earlier, later] = page.sent("share")
+  const [earlier, later] = page.sent("share") as ShareRequest[]
   await page.respond({ type: "shared", id: earlier?.id, link: "earlier" })
   expect(page.sharing.getState().shared).toBeUndefined()
   await page.respond({ type: "shared", id: later?.id, link: "later" })
