@@ -137,7 +137,7 @@ export const votingWorker: Handler<undefined, Step> = {
     if (step.type === "create") server.log("Connected to db\n")
     if (!("problem" in reply)) return take(server, { type: "pop" })
     // A voter who has voted before changes their vote.
-    if (step.type === "insert" && reply.problem === "constraint") return take(server, { ...step, type: "update" })
+    if (step.type === "insert" && reply.problem === "refused") return take(server, { ...step, type: "update" })
     server.exit(1, `The query failed: ${reply.problem}: ${reply.name}\n`)
   },
   terminate: (server) => server.exit(0),

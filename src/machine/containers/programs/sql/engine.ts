@@ -13,6 +13,9 @@ import {
   type Row,
   type Value,
 } from "./constraints.ts"
+import { runAccountStatement, type AccountSession } from "./accounts.ts"
+import { Failure, stop, type SqlProblem } from "./failure.ts"
+import { denyDatabase, requirePrivilege, sees } from "./privileges.ts"
 
 type SqlTable = Constraints & {
   readonly name: string
@@ -29,29 +32,13 @@ export type Database = { readonly name: string; readonly tables: readonly SqlTab
 
 export type ResultSet = { readonly columns: readonly string[]; readonly rows: readonly (readonly Value[])[] }
 
-export type SqlProblem =
-  | "not simulated"
-  | "no database selected"
-  | "unknown database"
-  | "database exists"
-  | "unknown table"
-  | "table exists"
-  | "unknown column"
-  | "column count"
-  | "unknown user"
-  | "no privilege"
-  /** The name is the C library's message. */
-  | "write failed"
-  /** The name is the server's whole message. */
-  | "constraint"
-
 export type SqlResult =
   | ResultSet
   /** `command` is PostgreSQL's tag, such as "CREATE TABLE". */
   | { readonly command: string; readonly affected: number }
   | { readonly problem: SqlProblem; readonly name: string }
 
-export interface Session {
+export interface Session extends AccountSession {
   /** Replaced by statements that change data. */
   databases: readonly Database[]
   readonly database: string
@@ -59,19 +46,6 @@ export interface Session {
   readonly isPostgres: boolean
   /** The values of functions and variables without arguments, such as "version()". */
   readonly constants: Readonly<Record<string, string>>
-}
-
-class Failure extends Error {
-  readonly problem: SqlProblem
-
-  constructor(problem: SqlProblem, name: string) {
-    super(name)
-    this.problem = problem
-  }
-}
-
-function stop(problem: SqlProblem, name: string): never {
-  throw new Failure(problem, name)
 }
 
 const quoted = /'(?:[^']|'')*'|"[^"]*"|`[^`]*`/.source
@@ -110,12 +84,29 @@ function valueOf(text: string, { constants, isPostgres }: Session): Value {
   return Object.hasOwn(constants, word) ? (constants[word] ?? null) : stop("not simulated", text)
 }
 
-function locate(session: Session, qualified: string): { database: Database; name: string; table?: SqlTable } {
+/** The names of a table and of its database. */
+function namesIn(session: Session, qualified: string): { readonly name: string; readonly owner: string } {
   const [name = "", owner = session.database] = unquote(qualified)
     .replace(/^public\./, "")
     .split(".")
     .toReversed()
-  if (owner === "") stop("no database selected", "")
+  return owner === "" ? stop("no database selected", "") : { name, owner }
+}
+
+/** The check comes first, so that an account cannot find out which tables exist. */
+function permit(session: Session, privilege: string, qualified: string, column?: string): void {
+  const { name, owner } = namesIn(session, qualified)
+  requirePrivilege(session.login, { privilege, database: owner, table: name }, column)
+}
+
+/** A WHERE clause reads its column. */
+function permitChange(session: Session, privilege: string, qualified: string, where: string | undefined): void {
+  permit(session, privilege, qualified)
+  if (where !== undefined) permit(session, "SELECT", qualified, /\w+/.exec(where)?.[0])
+}
+
+function locate(session: Session, qualified: string): { database: Database; name: string; table?: SqlTable } {
+  const { name, owner } = namesIn(session, qualified)
   const database = session.databases.find((each) => each.name === owner) ?? stop("unknown database", owner)
   const table = database.tables.find((each) => each.name === name)
   return { database, name, ...(table ? { table } : {}) }
@@ -218,7 +209,7 @@ function storeRows(
         stop("not simulated", `converting '${value}' for ${definition}`)
     }
   const violated = violation(table, rows, session.isPostgres, omitted)
-  if (violated !== undefined) stop("constraint", violated)
+  if (violated !== undefined) stop("refused", violated)
   store(session, name, { ...table, rows })
 }
 
@@ -235,6 +226,7 @@ const forms: readonly Form[] = [
     form("create database (if not exists )?NAME"),
     (session, optional, text = "") => {
       const name = unquote(text)
+      requirePrivilege(session.login, { privilege: "CREATE", database: name, table: "*" })
       if (!session.databases.some((each) => each.name === name))
         session.databases = [...session.databases, { name, tables: [] }]
       else if (!optional) stop("database exists", name)
@@ -244,6 +236,7 @@ const forms: readonly Form[] = [
   [
     form("drop database (if exists )?NAME"),
     (session, optional, text = "") => {
+      requirePrivilege(session.login, { privilege: "DROP", database: unquote(text), table: "*" })
       const others = session.databases.filter(({ name }) => name !== unquote(text))
       if (others.length === session.databases.length && !optional) stop("unknown database", unquote(text))
       session.databases = others
@@ -252,10 +245,11 @@ const forms: readonly Form[] = [
   ],
   [
     form("show databases"),
-    ({ databases }) => ({
+    ({ databases, login }) => ({
       columns: ["Database"],
       rows: databases
         .map(({ name }) => name)
+        .filter((name) => name === "performance_schema" || sees(login, name))
         .toSorted()
         .map((name) => [name]),
     }),
@@ -268,6 +262,7 @@ const forms: readonly Form[] = [
         columns: [`Tables_in_${name}`],
         rows: tables
           .map((table) => table.name)
+          .filter((table) => sees(session.login, name, table))
           .toSorted()
           .map((each) => [each]),
       }
@@ -277,6 +272,7 @@ const forms: readonly Form[] = [
   [
     form("drop table (if exists )?NAME"),
     (session, optional, name = "") => {
+      permit(session, "DROP", name)
       if (!optional) tableAt(session, name)
       store(session, name, undefined)
       return done("DROP TABLE")
@@ -294,6 +290,7 @@ const forms: readonly Form[] = [
   [
     form("update NAME set (.+?)(?: where (.+))?"),
     (session, name = "", list = "", where) => {
+      permitChange(session, "UPDATE", name, where)
       const table = tableAt(session, name)
       const changes = new Map(split(list, ",").map((each) => assignmentOf(session, table, each)))
       const matches = filterOf(session, table, where)
@@ -311,6 +308,7 @@ const forms: readonly Form[] = [
   [
     form("delete from NAME(?: where (.+))?"),
     (session, name = "", where) => {
+      permitChange(session, "DELETE", name, where)
       const table = tableAt(session, name)
       const matches = filterOf(session, table, where)
       store(session, name, { ...table, rows: table.rows.filter((row) => !matches(row)) })
@@ -320,6 +318,7 @@ const forms: readonly Form[] = [
 ]
 
 function createTable(session: Session, optional?: string, qualified = "", list = ""): SqlResult {
+  permit(session, "CREATE", qualified)
   const { name, table } = locate(session, qualified)
   if (table) return optional ? done("CREATE TABLE") : stop("table exists", name)
   const items = split(list, ",")
@@ -346,6 +345,7 @@ function createTable(session: Session, optional?: string, qualified = "", list =
 }
 
 function insert(session: Session, name = "", list?: string, tuples = ""): SqlResult {
+  permit(session, "INSERT", name)
   const table = tableAt(session, name)
   const targets = (list === undefined ? table.columns : split(list, ",")).map((each) => columnIn(table, each))
   let { lastSerial } = table
@@ -373,6 +373,7 @@ function insert(session: Session, name = "", list?: string, tuples = ""): SqlRes
 }
 
 function select(session: Session, list = "", name = "", where?: string, order?: string, limit?: string): SqlResult {
+  permit(session, "SELECT", name)
   const table = tableAt(session, name)
   const found = table.rows.filter(filterOf(session, table, where))
   if (list.toLowerCase() === "count(*)") return { columns: [list], rows: [[String(found.length)]] }
@@ -388,10 +389,19 @@ const folded = (statement: string): string =>
 /** The patterns backtrack, so a statement's length is limited. */
 const statementLengthMax = 4_000
 
+/** An empty statement only opens the session's database. */
 export function execute(session: Session, statement: string): SqlResult {
+  const { login, database, databases } = session
   try {
-    for (const [pattern, run] of statement.length > statementLengthMax ? [] : forms) {
-      const match = pattern.exec((session.isPostgres ? folded(statement) : statement).replaceAll(/\s{20,}/g, " "))
+    if (database !== "" && !sees(login, database)) denyDatabase(login, database)
+    if (database !== "" && !databases.some(({ name }) => name === database)) stop("unknown database", database)
+    if (statement === "") return done("")
+    if (statement.length > statementLengthMax) stop("not simulated", statement.slice(0, 80))
+    const text = (session.isPostgres ? folded(statement) : statement).replaceAll(/\s{20,}/g, " ")
+    // Only PostgreSQL shows the tag, and has no other statement for accounts.
+    if (runAccountStatement(session, statement.replaceAll(/\s{20,}/g, " "))) return done("ALTER ROLE")
+    for (const [pattern, run] of forms) {
+      const match = pattern.exec(text)
       if (match) return run(session, ...match.slice(1))
     }
     return { problem: "not simulated", name: statement.slice(0, 80) }

@@ -13,7 +13,8 @@ import {
   type Running,
   type Tool,
 } from "../tools/tool.ts"
-import { allStatements, type ResultSet, type SqlProblem } from "./engine.ts"
+import { allStatements, type ResultSet } from "./engine.ts"
+import type { SqlProblem } from "./failure.ts"
 import { mysqlSocket } from "./mysql-server.ts"
 import { readStatements } from "./prompt.ts"
 import { usedDatabase, type SqlReply, type SqlRequest } from "./storage.ts"
@@ -33,6 +34,7 @@ const clientOptions: OptionSpec = {
 
 export const mysqlProblems: Readonly<Record<SqlProblem, (name: string) => string>> = {
   "not simulated": (name) => `ERROR: this SQL is invalid or not simulated: ${name}`,
+  "privileges not simulated": (name) => `ERROR: this form of accounts and privileges is not simulated: ${name}`,
   "write failed": (reason) => `ERROR 1030 (HY000): Got error '${reason}' from storage engine`,
   "no database selected": () => "ERROR 1046 (3D000): No database selected",
   "unknown database": (name) => `ERROR 1049 (42000): Unknown database '${name}'`,
@@ -40,10 +42,7 @@ export const mysqlProblems: Readonly<Record<SqlProblem, (name: string) => string
   "unknown table": (name) => `ERROR 1146 (42S02): Table '${name}' doesn't exist`,
   "table exists": (name) => `ERROR 1050 (42S01): Table '${name}' already exists`,
   "unknown column": (name) => `ERROR 1054 (42S22): Unknown column '${name}' in 'field list'`,
-  "unknown user": (name) => `ERROR 1396 (HY000): Operation ALTER USER failed for '${name}'@'%'`,
-  "no privilege": (name) =>
-    `ERROR 1227 (42000): Access denied; you need (at least one of) the ${name} privilege(s) for this operation`,
-  constraint: (message) => `ERROR ${message}`,
+  refused: (message) => `ERROR ${message}`,
   "column count": () => "ERROR 1136 (21S01): Column count doesn't match value count at row 1",
 }
 

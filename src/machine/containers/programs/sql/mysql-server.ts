@@ -9,6 +9,7 @@ import type { OptionSpec } from "../../../options/getopt.ts"
 import { serverOptions } from "../../../options/server.ts"
 import { readData, runInitScripts, runStatement, secretFileError, secretOf } from "./storage.ts"
 import type { Data, SqlMemory, SqlReply, SqlRequest, SqlServer } from "./storage.ts"
+import { grantsOf, privilegesOn, superuserGrants } from "./privileges.ts"
 
 /** The server writes its port here. A client in the same container finds it by this file. */
 export const mysqlSocket = "/var/run/mysqld/mysqld.sock"
@@ -159,8 +160,9 @@ export const mysql: Handler<SqlMemory, number> = {
     const isValid = server.memory.data.accounts.some(
       ({ user, password }) => user === login.user && password === login.password,
     )
-    const denied = `Access denied for user '${login.user}'@'${client === loopback ? "localhost" : client}' (using password: ${login.password ? "YES" : "NO"})`
-    const message: SqlReply = isValid ? runStatement(server, login) : { denied }
+    const host = client === loopback ? "localhost" : client
+    const denied = `Access denied for user '${login.user}'@'${host}' (using password: ${login.password ? "YES" : "NO"})`
+    const message: SqlReply = isValid ? runStatement(server, login, host) : { denied }
     server.respond(request, { type: "reply", message })
   },
   terminate: (server) =>
@@ -183,9 +185,15 @@ function initialData(server: SqlServer): Data | string {
   if (own.user === "root" && !isMariaDb(server))
     return 'MYSQL_USER="root", MYSQL_USER and MYSQL_PASSWORD are for configuring a regular user and cannot be used for the root user'
   if (isRandom) server.log(entrypoint("Note", `GENERATED ROOT PASSWORD: ${password}`))
-  const names = new Set(["information_schema", "mysql", "performance_schema", "sys", setting(server, "DATABASE")])
+  const database = setting(server, "DATABASE")
+  const names = new Set(["information_schema", "mysql", "performance_schema", "sys", database])
+  // The entrypoint gives its user that database, and nothing else.
+  const grants = database === "" ? [] : grantsOf(privilegesOn(database), database)
   return {
-    accounts: [{ user: "root", password }, ...(own.user && own.password ? [own] : [])],
+    accounts: [
+      { user: "root", password, grants: superuserGrants },
+      ...(own.user && own.password ? [{ ...own, grants }] : []),
+    ],
     databases: [...names].filter(Boolean).map((name) => ({ name, tables: [] })),
   }
 }

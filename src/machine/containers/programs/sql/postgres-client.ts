@@ -14,7 +14,8 @@ import {
   type Running,
   type Tool,
 } from "../tools/tool.ts"
-import { allStatements, type ResultSet, type SqlProblem } from "./engine.ts"
+import { allStatements, type ResultSet } from "./engine.ts"
+import type { SqlProblem } from "./failure.ts"
 import { postgresSocket } from "./postgres-server.ts"
 import { readStatements } from "./prompt.ts"
 import { usedDatabase, type SqlReply, type SqlRequest } from "./storage.ts"
@@ -39,6 +40,7 @@ const psqlOptions: OptionSpec = {
 
 export const postgresProblems: Readonly<Record<SqlProblem, (name: string) => string>> = {
   "not simulated": (name) => `this SQL is invalid or not simulated: ${name}`,
+  "privileges not simulated": (name) => `roles and privileges are not simulated, so only the superuser exists: ${name}`,
   "no database selected": () => "no database selected",
   "unknown database": (name) => `database "${name}" does not exist`,
   "database exists": (name) => `database "${name}" already exists`,
@@ -46,9 +48,7 @@ export const postgresProblems: Readonly<Record<SqlProblem, (name: string) => str
   "table exists": (name) => `relation "${name}" already exists`,
   "unknown column": (name) => `column "${name}" does not exist`,
   "write failed": (reason) => `could not write to a data file: ${reason}`,
-  "unknown user": (name) => `role "${name}" does not exist`,
-  "no privilege": () => "permission denied",
-  constraint: (message) => message,
+  refused: (message) => message,
   "column count": () => "an INSERT without a value for each target column is not simulated",
 }
 

@@ -1,6 +1,6 @@
 // pg_hba.conf, which decides how PostgreSQL authenticates a connection.
 import { coversAddress, parseCidr } from "../../../../core/base/cidr.ts"
-import type { Account } from "./passwords.ts"
+import type { Account } from "./privileges.ts"
 
 export type HbaRule = {
   /** "all", an address range, or `overSocket`. */

@@ -11,6 +11,7 @@ import { readData, runInitScripts, runStatement, secretFileError, secretOf } fro
 import type { Data, SqlMemory, SqlReply, SqlRequest, SqlServer } from "./storage.ts"
 import { settingsOf } from "./postgres-settings.ts"
 import { imageVolumeNotice, oldDataError } from "./postgres-volumes.ts"
+import { superuserGrants } from "./privileges.ts"
 
 /** A client in the same container finds the server by this file. */
 export const postgresSocket = (port: number): string => `/var/run/postgresql/.s.PGSQL.${port}`
@@ -181,7 +182,10 @@ function initialize(server: SqlServer, directory: string): string | undefined {
     return `initdb: error: could not change permissions of directory "${directory}": ${unchanged}\n`
   const database = secretOf(server, "POSTGRES_DB") || user
   const names = new Set(["postgres", "template0", "template1", database])
-  const data = { accounts: [{ user, password }], databases: [...names].map((name) => ({ name, tables: [] })) }
+  const data = {
+    accounts: [{ user, password, grants: superuserGrants }],
+    databases: [...names].map((name) => ({ name, tables: [] })),
+  }
   remember(server, directory, data)
   const problem =
     makeDirectories(files, `${directory}/base`) ??

@@ -5,7 +5,7 @@ import type { FileSystem } from "../../files/filesystem.ts"
 import { parseData } from "../servers/data-directory.ts"
 import type { Server } from "../servers/handler.ts"
 import { allStatements, execute, type Database, type Session, type SqlResult } from "./engine.ts"
-import { alterPassword, type Account } from "./passwords.ts"
+import type { Account } from "./privileges.ts"
 import type { HbaRule } from "./postgres-hba.ts"
 
 export type Data = {
@@ -41,7 +41,7 @@ export const readData = (text: string): Data | undefined =>
   parseData<Data>(
     text,
     ({ accounts, databases }) =>
-      accounts.every(({ user }) => typeof user === "string") &&
+      accounts.every(({ user, grants }) => user.trim() && grants.every(({ privilege }) => privilege.trim())) &&
       databases.every(({ tables }) =>
         tables.every(
           ({ columns, definitions, notNull, keys, rows }) =>
@@ -79,15 +79,14 @@ export function secretFileError(server: Script, prefix: RegExp): string | undefi
   return undefined
 }
 
-/** Runs a statement and writes changed data to the data directory. */
+/** Runs a statement and writes changed data to the data directory. `host` is where the client connects from. */
 export function runStatement(
   server: SqlServer,
   { user, database, statement }: Omit<SqlRequest, "password">,
+  host = "localhost",
 ): SqlResult {
   const { file, data, version } = server.memory
-  if (database !== "" && !data.databases.some(({ name }) => name === database))
-    return { problem: "unknown database", name: database }
-  if (statement === "") return { command: "", affected: 0 }
+  const account = data.accounts.find((each) => each.user === user) ?? { user, password: "", grants: [] }
   const isPostgres = version.startsWith("PostgreSQL")
   const fraction = isPostgres ? `.${String(server.clock % 1_000_000).padStart(6, "0")}` : ""
   const now = formatTime(server.clock as Instant)
@@ -106,13 +105,15 @@ export function runStatement(
     "current_database()": database,
   }
   const session: Session = {
+    accounts: data.accounts,
+    login: { ...account, host },
     databases: data.databases,
     database,
     constants,
     isPostgres,
   }
-  const altered = alterPassword(data.accounts, statement, { user, isPostgres })
-  const { accounts, result } = altered ?? { accounts: data.accounts, result: execute(session, statement) }
+  const result = execute(session, statement)
+  const { accounts } = session
   if (session.databases === data.databases && accounts === data.accounts) return result
   const changed = { ...data, accounts, databases: session.databases }
   const problem = server.files.write(file, JSON.stringify(changed))
