@@ -53,6 +53,7 @@ test("a run whose step has failed has no result, unless the step may fail", () =
   expectNoResult(run(...small, withStep(command)), "not found")
   expect(run(...small, withStep(command, ", mayFail: true"))).toMatchObject({
     status: "done",
+    problems: [],
     goals: [{ isMet: true }],
   })
 })

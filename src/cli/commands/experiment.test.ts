@@ -59,3 +59,14 @@ test("the choice 1.30 keeps its digits in the manifest, and stays a number in th
   await experimentCommand.run(["run", "e2e/inputs/experiments/tag.yaml", "--set", "version=1.30", "--json"])
   expect(JSON.parse(output)).toMatchObject({ values: { version: 1.3 }, readouts: [{ value: "nginx:1.30" }] })
 })
+
+test("a step that may fail, and does, fails none of run, check and preview @slow", async () => {
+  const [file, runs] = ["e2e/inputs/experiments/may-fail.yaml", join(folder, "may-fail.json")]
+  expect(await experimentCommand.run(["run", file])).toBe(0)
+  expect(await experimentCommand.run(["check", file, "--seeds", "1"])).toBe(0)
+  expect(await experimentCommand.run(["preview", file, "--out", runs])).toBe(0)
+  expect(JSON.parse(readFileSync(runs, "utf8")).runs).toMatchObject([
+    { values: { timeout: 100 }, problems: [], results: [{ value: 1 }] },
+    { values: { timeout: 9000 }, problems: [], results: [{ value: 0 }] },
+  ])
+})

@@ -159,7 +159,7 @@ export class ExperimentRunner {
     // Without one of its steps, a run shows another experiment, in which nothing may have gone wrong at all.
     const hasFailed = error !== undefined || (finished !== undefined && hasFailedStep(finished))
     const status = hasFailed ? "failed" : finished ? "done" : "running"
-    const warnings = finished ? warningsOf(finished) : []
+    const warnings = finished ? warningsOf(finished, { expectsFailures: true }) : []
     const texts = warnings.map(({ path, message }) => `${path}: ${message}`)
     const unmeasured = [
       ...texts.filter((text) => text.startsWith("experiment.")),

@@ -42,15 +42,20 @@ export function noteResult(runState: RunState, path: string, error: string | und
   suspect(runState, path, error === undefined ? null : { path, message: `could not be evaluated: ${error}` })
 }
 
-/** The warnings of a run so far, with paths into its script, such as "goals[0].expect". */
-export function warningsOf(runState: RunState): readonly Problem[] {
+/**
+ * The warnings of a run so far, with paths into its script, such as "goals[0].expect". With `expectsFailures`, a step
+ * that may fail gets none.
+ */
+export function warningsOf(runState: RunState, { expectsFailures = false } = {}): readonly Problem[] {
   const read = readScenario(runState.script)
   if (!("play" in read)) return []
   const at = (path: string, message: string | undefined): readonly Problem[] =>
     message === undefined ? [] : [{ path, message }]
   return [
     ...read.play.traffic.flatMap(({ input }, i) => at(`traffic[${i}].to`, trafficWarning(runState, input.id))),
-    ...read.play.steps.flatMap((step, i) => at(`timeline[${i}]`, stepWarning(runState, step))),
+    ...read.play.steps.flatMap((step, i) =>
+      expectsFailures && step.mayFail ? [] : at(`timeline[${i}]`, stepWarning(runState, step)),
+    ),
     ...runState.suspicions.values().filter((problem) => problem !== null),
     ...read.play.goals.flatMap((goal, i) => at(`goals[${i}]`, goalWarning(runState, goal))),
   ]

@@ -210,7 +210,12 @@ const step = record(
     times: optional(described("With `every`: how many times the step runs in all", integerShape(1, 10_000))),
     fault: optional(described("The fault to inject", fault)),
     do: optional(described("The action to take", action)),
-    mayFail: optional(described("The run continues even if the command is rejected as malformed", booleanShape)),
+    mayFail: optional(
+      described(
+        "The run continues even if the command is rejected as malformed. In an experiment, any failure of the step is a result",
+        booleanShape,
+      ),
+    ),
     byLearner: optional(
       described(
         "The step stands for the learner, as in a solution. With a past, it waits until the scenario opens",
