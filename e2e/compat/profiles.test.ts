@@ -1,9 +1,12 @@
+import { globSync, readFileSync } from "node:fs"
+import { basename } from "node:path"
 import { expect, test } from "vitest"
 import { fingerprint } from "../../src/core/base/hash.ts"
 import { lastReleasedProfile, readArchive } from "../../src/tooling/archive/store.ts"
 import { optionalAddonObjects } from "../../src/world/cluster/addons/optional.ts"
-import { latestProfile } from "../../src/world/cluster/profile-ids.ts"
+import { earlierDefaultProfiles, latestProfile } from "../../src/world/cluster/profile-ids.ts"
 import { initialData } from "./profile-data.ts"
+import { pinFiles } from "../../src/teaching/lessons/pin-profile.ts"
 
 const released = readArchive("profiles").flatMap(({ content }) => content)
 const next = lastReleasedProfile() + 1
@@ -31,4 +34,16 @@ test.each([
 
 test("at most one profile is unreleased", () => {
   expect(latestProfile, `Profile ${next} is not released yet, so put the change there`).toBeLessThanOrEqual(next)
+})
+
+test("work on a file that names no profile is still graded on each earlier default", () => {
+  const sinceFilesGetTheLatest = Array.from({ length: latestProfile - 6 }, (_, i) => 6 + i)
+  expect(earlierDefaultProfiles).toEqual([1, ...sinceFilesGetTheLatest])
+})
+
+test("the built-in lessons and scenarios name their profile, so that their archived copies keep it", () => {
+  const texts = globSync("lessons/**/*.{md,yaml}")
+    .filter((path) => basename(path) !== "scenario.yaml" && !path.includes("practice"))
+    .map((path) => [basename(path), readFileSync(path, "utf8")] as const)
+  expect(texts.filter(([name, text]) => pinFiles({ [name]: text }, 1)[name] !== text)).toEqual([])
 })

@@ -89,9 +89,8 @@ it("warns once about a selector that never matches, and still passes", async () 
   ])
 })
 
-it("warns if the scenario names no profile", async () => {
-  expect(await scenarioCommand.run(["run", scenarioFileWith("seed: 1", "{nodes: 1}")])).toBe(0)
-  expect(output.filter((line) => line.startsWith("warning"))).toEqual([
-    expect.stringMatching(/own\.yaml:7:\d+: spec\.cluster: no profile is set.* Set profile: 6/),
-  ])
+it("runs a scenario that names no profile on the latest, without a warning", async () => {
+  const file = scenarioFileWith("seed: 1", "{nodes: 1, provider: cloud}")
+  expect(await scenarioCommand.run(["run", file])).toBe(0)
+  expect(output.filter((line) => line.startsWith("warning"))).toEqual([])
 })

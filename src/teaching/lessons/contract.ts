@@ -293,6 +293,8 @@ export interface Lesson {
   readonly language?: string
   /** In a translation, the `setupId` of the original, whose cluster differs only in its messages. */
   readonly originalSetup?: string
+  /** Set if the lesson leaves its cluster profile to the release that reads it. */
+  readonly namesNoProfile?: true
   /** The prerequisite lessons. */
   readonly needs: readonly string[]
   readonly minutes: number

@@ -1,7 +1,7 @@
 // Turns any link from Share into the options of an embed.
 import { queryOfLink, sourceOfLink } from "../../worker/protocol/embed-link.ts"
 import { extraTimeParameter } from "../navigation/extra-time-parameter.ts"
-import { decodeExperiment, decodeScenario, type LinkedExperiment } from "../navigation/scenario-link-data.ts"
+import { decodeExperiment, decodeScenario, type LinkedExperiment } from "../navigation/read-scenario-link.ts"
 import { linkedScenario, scenarioFragment } from "../navigation/scenario-link.ts"
 
 export interface LinkedContent {

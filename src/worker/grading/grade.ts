@@ -23,6 +23,7 @@ import { readTopology } from "../../world/cluster/topology.ts"
 import { incidentReport } from "../../world/scenarios/incident/report.ts"
 import { recordedPointsOf } from "./recorded-points.ts"
 import { DownloadError } from "../../core/base/download-error.ts"
+import { scenarioAsRecorded } from "./recorded-profile.ts"
 
 /** A command in the instructor's scenario is malformed, which is never the student's fault. */
 export class ScenarioMistake extends Error {}
@@ -53,7 +54,8 @@ export function gradeRun(
   const recorded = inputsOf(saved, saved.branch)
   const start = recorded.find(isStart)
   if (!start) throw new Error("no scenario was started in this recording")
-  const { scenario, release } = versionToGrade(given, archive, submitted.saved.topology, start.body)
+  const asRecorded = scenarioAsRecorded(given, submitted.saved.topology)
+  const { scenario, release } = versionToGrade(asRecorded, archive, submitted.saved.topology, start.body)
   const { student, timeFactor, attempt } = start.body
   const extraTime = timeFactor !== undefined && { timeFactor }
   const seed = student === undefined ? (start.body.seed ?? 0) : studentSeed(student, scenario.seed)
@@ -117,6 +119,7 @@ export function gradeRun(
     ...(differences.length > 0 && { differences }),
     ...(recordedPoints !== scored.points && { recordedPoints }),
     ...(release === undefined ? {} : { scenarioRelease: release }),
+    ...(asRecorded !== given && { earlierProfile: asRecorded.topology.profile }),
     ...(seen?.warnings.length === 0 && {
       earlier: {
         version: versionOf(writtenRulesHash(submitted.saved.topology, start.body.script)),

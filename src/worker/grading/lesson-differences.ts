@@ -8,6 +8,7 @@ import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs
 import { topologyOf, type LessonRecording } from "./lesson-recordings.ts"
 import { openReplay, replayMax, retimeRun, type TrustedRun } from "./replay.ts"
 import { rulesHash } from "./rules.ts"
+import { clusterAsRecorded } from "./recorded-profile.ts"
 
 /** How long a replay goes on after the last action. A page may have been left open for hours. */
 const idleMax = minutes(10)
@@ -20,7 +21,7 @@ const stride = seconds(2)
 export function lessonDifferences(lesson: Lesson, { saved }: LessonRecording): readonly OutcomeDifference[] {
   if (saved.engine === engineId) return []
   try {
-    const topology = topologyOf(lesson.cluster, saved)
+    const topology = topologyOf(clusterAsRecorded(lesson, saved.topology), saved)
     if (rulesHash(topology, lesson.script) !== rulesHash(topologyOf(saved.topology, saved), lesson.script)) return []
     const run: TrustedRun = {
       ...saved,

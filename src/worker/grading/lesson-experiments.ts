@@ -1,6 +1,6 @@
 // Decides whether the values that a student chose in an experiment earn its point. Only the last answer of a recording
 // counts, so a list of guesses fails.
-import type { ExperimentStep } from "../../teaching/lessons/contract.ts"
+import type { ExperimentStep, Files } from "../../teaching/lessons/contract.ts"
 import { readAnswer } from "../../teaching/lessons/experiment-answer.ts"
 import { engineId } from "../../world/cluster/engine-id.ts"
 import { enginesOf } from "../../world/cluster/recording/earlier-engines.ts"
@@ -12,12 +12,15 @@ import type { Setting, SettingValues } from "../../world/scenarios/script/experi
 import type { LessonWork } from "../protocol/class-sheet.ts"
 import { experimentRules } from "./experiment-rules.ts"
 import { answersTo, type LessonRecording } from "./lesson-recordings.ts"
+import { pinFiles } from "../../teaching/lessons/pin-profile.ts"
+import { earlierDefaultProfiles } from "../../world/cluster/profile-ids.ts"
 
 /** The engine of 0.4.0, which started an experiment's clock as soon as the Pods were ready. */
 const engineWithoutWarmUp = "c5d2ca8c6c5bbbfa"
 
 export type ExperimentVerdict =
-  | { readonly type: "passed" }
+  /** With `earlierProfile`, the experiment names no profile, and the values pass only on that earlier default. */
+  | { readonly type: "passed"; readonly earlierProfile?: number }
   /** Values from another engine miss the goals on this one, and a neighbour of theirs meets them. */
   | { readonly type: "nearlyPassed"; readonly values: string; readonly neighbour: string }
   /** Values from another engine miss the goals on this one. Nobody can tell whether they met them there. */
@@ -43,7 +46,11 @@ export function judgeExperiment(
   const released = new Set(releases.flatMap(({ passing }) => passing.map(withSortedSettings)))
   if (claims.some(({ answer }) => released.has(withSortedSettings(answer)))) return { type: "passed" }
   const answers = new Set(claims.map(({ answer }) => answer))
-  if ([...answers].some((answer) => passes(step, readAnswer(step, answer)))) return { type: "passed" }
+  const verdict = passedOnAnyProfile(
+    step,
+    [...answers].map((answer) => readAnswer(step, answer)),
+  )
+  if (verdict) return verdict
 
   // The values are now known to fail on this engine, and on each engine whose passing values were recorded.
   const known = new Set([engineId, ...releases.map(({ engine }) => engine)])
@@ -52,8 +59,10 @@ export function judgeExperiment(
     const others = engines.filter((engine) => !known.has(engine))
     return values && others.length > 0 ? [{ values, startsWhenReady: others.includes(engineWithoutWarmUp) }] : []
   })
-  // Arrivals need no such care: they are even in every profile that 0.4.0 had, and in a file without a profile.
-  if (unsettled.some((each) => each.startsWhenReady && passes(step, each.values, each))) return { type: "passed" }
+  // Arrivals need no such care: they are even in every profile that 0.4.0 had.
+  const withoutWarmUp = unsettled.filter(({ startsWhenReady }) => startsWhenReady).map(({ values }) => values)
+  const earlyVerdict = passedOnAnyProfile(step, withoutWarmUp, { startsWhenReady: true })
+  if (earlyVerdict) return earlyVerdict
   const [claim] = unsettled
   if (!claim) return { type: "refuted" }
   const { values } = claim
@@ -75,8 +84,24 @@ export const neighboursOf = (settings: readonly Setting[], chosen: SettingValues
       return beside.map((value) => ({ ...chosen, [name]: value }))
     })
 
-function passes(
+/** No recording says which profile an experiment ran on, so one that names none is tried on each default. */
+function passedOnAnyProfile(
   { source }: ExperimentStep,
+  answers: readonly (SettingValues | undefined)[],
+  options?: { readonly startsWhenReady: boolean },
+): ExperimentVerdict | undefined {
+  const passesIn = (files: Files): boolean =>
+    answers.some((values) => passes({ source: { ...source, files } }, values, options))
+  if (passesIn(source.files)) return { type: "passed" }
+  const earlierProfile = earlierDefaultProfiles.find((profile) => {
+    const pinned = pinFiles(source.files, profile)
+    return pinned[source.file] !== source.files[source.file] && passesIn(pinned)
+  })
+  return earlierProfile === undefined ? undefined : { type: "passed", earlierProfile }
+}
+
+function passes(
+  { source }: Pick<ExperimentStep, "source">,
   values: SettingValues | undefined,
   { startsWhenReady = false } = {},
 ): boolean {

@@ -12,6 +12,7 @@ import { checkOf } from "../../teaching/lessons/renames.ts"
 import { doneForAnswer } from "../../teaching/lessons/done-for.ts"
 import { goalsIn } from "../../teaching/lessons/lesson-state.ts"
 import type { WrittenScript } from "../../world/scenarios/script/written.ts"
+import { clusterAsRecorded } from "./recorded-profile.ts"
 
 /** One attempt at a lesson. */
 export interface LessonRecording {
@@ -45,7 +46,8 @@ export const rulesIn = ({ saved, scripts }: LessonRecording): readonly string[] 
   scripts.map((script) => rulesHash(topologyOf(saved.topology, saved), script))
 
 export function hasOtherRules(lesson: Lesson, recording: LessonRecording): boolean {
-  const own = rulesHash(topologyOf(lesson.cluster, recording.saved), lesson.script)
+  const { saved } = recording
+  const own = rulesHash(topologyOf(clusterAsRecorded(lesson, saved.topology), saved), lesson.script)
   return rulesIn(recording).some((hash) => hash !== own)
 }
 

@@ -16,6 +16,7 @@ import type { WrittenScript } from "../../world/scenarios/script/written.ts"
 import { rulesHash } from "./rules.ts"
 import { markIn, topologyOf, type LessonRecording } from "./lesson-recordings.ts"
 import { withSkippedMilestones } from "../../world/cluster/recording/milestones.ts"
+import { clusterAsRecorded } from "./recorded-profile.ts"
 
 /** A cluster is saved at intervals, so a goal may have passed after the end of its recording. */
 const overtime = minutes(10)
@@ -32,12 +33,16 @@ interface Trial {
 
 /** Those of the goals that pass by the instructor's checks, in the instructor's cluster. */
 export const provenGoals = (
-  { cluster, script }: Lesson,
+  lesson: Lesson,
   recordings: readonly LessonRecording[],
   goals: readonly string[],
 ): ReadonlySet<string> =>
   passedInAny(
-    recordings.map(({ saved }) => ({ saved, cluster, script })),
+    recordings.map(({ saved }) => ({
+      saved,
+      cluster: clusterAsRecorded(lesson, saved.topology),
+      script: lesson.script,
+    })),
     goals,
   )
 
@@ -52,7 +57,7 @@ export function provenAsBegun(
 ): ReadonlySet<string> {
   const trials = recordings.flatMap((recording): readonly Trial[] => {
     const { saved, scripts } = recording
-    const current = { saved, cluster: lesson.cluster, script: lesson.script }
+    const current = { saved, cluster: clusterAsRecorded(lesson, saved.topology), script: lesson.script }
     if (!scripts[0]) return []
     const { manifests = [], addons = [] } = scripts[0]
     const asBegun = { saved, cluster: saved.topology, script: { ...lesson.script, manifests, addons } }

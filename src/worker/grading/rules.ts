@@ -10,6 +10,7 @@ import { effectiveScript } from "../../world/scenarios/errata/read-corrected.ts"
 import { scriptIn } from "./sheets/runs.ts"
 import { scenarioHash } from "./result.ts"
 import { withoutWording } from "../../teaching/lessons/wording.ts"
+import { scenarioAsRecorded } from "./recorded-profile.ts"
 
 /** The same for two scripts that differ only in wording, in errata, or in the comments and layout of their manifests. */
 export const rulesHash = (topology: Topology | JsonObject, script: JsonObject): string =>
@@ -25,9 +26,12 @@ export function writtenRulesHash(topology: Topology | JsonObject, script: JsonOb
 }
 
 /** Whether a recording, which has not been validated, is of other rules than a scenario has now. */
-export function hadOtherRules(recording: Saved<string>, { topology, script }: ScenarioFile): boolean {
+export function hadOtherRules(recording: Saved<string>, scenario: ScenarioFile): boolean {
   const read = readSaved(recording)
-  return read.ok && rulesHash(read.value.topology, scriptIn({ saved: read.value })) !== rulesHash(topology, script)
+  if (!read.ok) return false
+  const saved = read.value
+  const { topology, script } = scenarioAsRecorded(scenario, saved.topology)
+  return rulesHash(saved.topology, scriptIn({ saved })) !== rulesHash(topology, script)
 }
 
 function objectsIn(manifest: Json): Json {

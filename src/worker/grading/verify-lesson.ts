@@ -24,6 +24,8 @@ import { otherHistory } from "./grade.ts"
 import { hasOtherHistory } from "./replay.ts"
 import { lessonDifferences } from "./lesson-differences.ts"
 import { replayNotes } from "./sheets/replay-notes.ts"
+import { clusterAsRecorded } from "./recorded-profile.ts"
+import { profileNote } from "./sheets/profile-note.ts"
 
 export function verifyLesson(work: LessonWork): VerifiedWork {
   const { assignment } = work
@@ -140,6 +142,7 @@ function notesOn(
   const doneFor = namesOf(tasks, "doneFor")
   return [
     ...(lesson.release === undefined ? [] : [`graded against this lesson as Orrery ${lesson.release} had it`]),
+    ...earlierProfiles(lesson, tasks, recordings).map(profileNote),
     ...namesOf(tasks, "excused").map(
       (name) => `the student's file shows the lesson completed before it had the task ${name}, which does not count`,
     ),
@@ -155,6 +158,21 @@ function notesOn(
     ...(doneFor.length > 0 ? [`no points for ${theTasks(doneFor)}, which the student asked Orrery to do`] : []),
     ...(unrecorded.length > 0 ? [`no points for ${theTasks(unrecorded)}, because the recording is missing`] : []),
   ]
+}
+
+/** The default profiles of earlier releases on which a recording was replayed, or an experiment passed. */
+function earlierProfiles(
+  lesson: Lesson,
+  tasks: readonly Task[],
+  recordings: readonly LessonRecording[],
+): readonly number[] {
+  const ofRecordings = recordings
+    .map(({ saved }) => clusterAsRecorded(lesson, saved.topology))
+    .flatMap((cluster) => (cluster === lesson.cluster ? [] : Number(cluster["profile"])))
+  const ofExperiments = tasks.flatMap(({ verdict }) =>
+    verdict?.type === "passed" ? (verdict.earlierProfile ?? []) : [],
+  )
+  return [...new Set([...ofRecordings, ...ofExperiments])]
 }
 
 /** What the student saw, if they had other rules. Their claims to the lesson's `tasks` have been confirmed. */

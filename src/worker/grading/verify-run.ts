@@ -18,6 +18,7 @@ import { claimsIn, hashOfEitherCopy, isStart, type Start, type Submitted } from 
 import { forbiddenText, notesOf } from "./sheets/result-sheet.ts"
 import { rulesHash } from "./rules.ts"
 import { isVersionOf, scenarioNameIn } from "./sheets/runs.ts"
+import { scenarioAsRecorded } from "./recorded-profile.ts"
 
 /** The name under which the page starts a practice exam if the student gives none. */
 const anonymous = "practice"
@@ -107,7 +108,7 @@ function findMatch(candidates: readonly Candidate[], saved: Saved, start: Start,
   const equalBy = (hashOf: typeof rulesHash): Match | undefined => {
     const hash = hashOf(saved.topology, start.script)
     const isRecorded = ({ scenario }: Pick<Match, "scenario">): boolean =>
-      hashOf(scenario.topology, scenario.script) === hash
+      hashOf(scenarioAsRecorded(scenario, saved.topology).topology, scenario.script) === hash
     return preferSeed(matches.filter((match) => isRecorded(match) || match.archive?.released.some(isRecorded)))
   }
   return (

@@ -111,6 +111,8 @@ export interface GradedRun extends IncidentReport {
   readonly recordedPoints?: number
   /** The release whose version of a built-in scenario was used, if that is not the instructor's version. */
   readonly scenarioRelease?: string
+  /** The profile that it was graded on, if the scenario names none and the run had an earlier default. */
+  readonly earlierProfile?: number
   /** Set if the run had other checks or another set-up than the instructor's scenario. */
   readonly earlier?: EarlierVersion
   /** Set instead of `earlier` if that version does not run. */

@@ -4,7 +4,6 @@ import { readDocuments } from "../../core/api/yaml.ts"
 import { isObject, type JsonObject } from "../../core/base/json.ts"
 import { listAt, text, valueAt } from "../../core/base/json-path.ts"
 import { hostsOf } from "../../world/cluster/hosts.ts"
-import { firstProfile } from "../../world/cluster/profile-ids.ts"
 import { readSolution } from "../../world/cluster/scenario-file.ts"
 import { readTopology } from "../../world/cluster/topology.ts"
 import type { DraftFiles, DraftInspected, DraftProblem, MachineFacts } from "../protocol/builder.ts"
@@ -14,6 +13,7 @@ import { manifestErrors } from "./manifest-errors.ts"
 import { readJudgedScenario } from "../../world/cluster/judged-scenario.ts"
 import { asTyped } from "../../world/scenarios/script/as-typed.ts"
 import { withSettings } from "../../world/scenarios/script/with-settings.ts"
+import { pinScenario } from "../../teaching/lessons/pin-profile.ts"
 
 export const filesOf =
   ({ manifests }: DraftFiles): Files =>
@@ -40,13 +40,14 @@ export function inspectDraft(draft: DraftFiles): Omit<DraftInspected, "type" | "
     .filter(isObject)
     .flatMap((manifest) => problemsOfManifest(draft, manifest))
   const solved = draft.solution.trim() === "" ? undefined : readSolution(draft.solution, filesOf(draft), read.scenario)
+  const studentText = dump({ ...file, spec: studentScript(spec) }, { lineWidth: -1, noRefs: true })
   return {
     machines,
     problems: solved && "problems" in solved ? solved.problems.map((each) => ({ ...each, file: "solution" })) : [],
     valid: {
       scenario: read.scenario,
       warnings: [...read.warnings.map((each) => ({ ...each, file: "scenario" })), ...inSteps],
-      studentText: dump({ ...file, spec: studentScript(spec) }, { lineWidth: -1, noRefs: true }),
+      studentText: pinScenario(studentText, read.scenario.topology.profile),
     },
   }
 }
@@ -65,7 +66,7 @@ const machinesMax = 60
 
 function machinesOf(spec: JsonObject): readonly MachineFacts[] {
   const cluster = valueAt(spec, ["cluster"])
-  const topology = readTopology({ profile: firstProfile, ...(isObject(cluster) ? cluster : {}) })
+  const topology = readTopology(isObject(cluster) ? cluster : {})
   if ("error" in topology) return []
   return hostsOf({ ...topology, nodes: Math.min(topology.nodes, machinesMax), autoscaledNodes: 0 }).map(
     ({ name, facts }) => ({ name, role: text(facts["role"]), zone: text(facts["zone"]) }),

@@ -1,8 +1,8 @@
-/** The default for recordings, lessons and scenarios that specify no profile. */
+/** The profile of recordings, links, drafts and imports that were stored without one. */
 export const firstProfile = 1
 
-/** The profile of a new cluster. */
+/** The profile of a new cluster, and of a file that names none. */
 export const latestProfile = 6
 
-/** The warning for the author of a lesson or scenario that specifies no profile. */
-export const missingProfileWarning = `no profile is set, so this runs on profile ${firstProfile}, which has no RBAC, resource limits or cloud. Set profile: ${latestProfile} under cluster, or profile: ${firstProfile} to keep it as it is`
+/** What a file that names no profile has run on in earlier releases. Up to 0.6.0, that was the first profile. */
+export const earlierDefaultProfiles: readonly number[] = [firstProfile]

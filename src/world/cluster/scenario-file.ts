@@ -8,7 +8,6 @@ import { described, type Problem, type Shape } from "../../core/base/shape/shape
 import { asTyped, typedDocument } from "../scenarios/script/as-typed.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
-import { firstProfile, missingProfileWarning } from "./profile-ids.ts"
 import { unquotedTemplate } from "../scenarios/script/unquoted-template.ts"
 import { copyingMistake } from "../scenarios/script/yaml-mistakes.ts"
 import { booleanParams, emptyHints, lostDigits, publishedComments } from "./scenario-mistakes.ts"
@@ -26,6 +25,8 @@ export interface ScenarioFile {
   readonly name: string
   readonly seed: number
   readonly topology: Topology
+  /** Set if the file leaves its profile to the release that reads it. */
+  readonly namesNoProfile?: true
   /** The estimated time to solve the scenario, in minutes. */
   readonly minutes?: number | undefined
   /** Markdown to show when the scenario has ended. */
@@ -168,7 +169,7 @@ export function readScenarioFile(
         message: "the scenario would never end: add an Eventually goal, a goal with within, or stopWhen",
       },
     ])
-  const topology = readTopology({ profile: firstProfile, ...(cluster as JsonObject) })
+  const topology = readTopology(cluster)
   const hasMonitoring = [spec, cluster as JsonObject].some(
     ({ addons }) => Array.isArray(addons) && addons.includes("monitoring"),
   )
@@ -180,7 +181,6 @@ export function readScenarioFile(
     return withPositions(source, [
       { path: "spec.cluster", message: `an experiment has at most ${experimentLimits.nodes} nodes` },
     ])
-  const hasProfile = (cluster as JsonObject)["profile"] !== undefined
   return "error" in topology
     ? withPositions(source, [{ path: "spec.cluster", message: topology.error }])
     : {
@@ -188,15 +188,13 @@ export function readScenarioFile(
           name: metadata.name,
           seed: seed as number,
           topology,
+          ...((cluster as JsonObject)["profile"] === undefined && { namesNoProfile: true }),
           minutes: script.minutes,
           debrief: script.debrief,
           script,
           ...(document.chosen && { chosen: document.chosen }),
         },
         warnings: [
-          ...(hasProfile
-            ? []
-            : withPositions(source, [{ path: "spec.cluster", message: missingProfileWarning }]).problems),
           ...textWarnings(source, spec),
           ...withPositions(source, [...(document.warnings ?? []), ...emptyHints(script), ...publishedComments(script)])
             .problems,

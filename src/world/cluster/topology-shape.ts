@@ -170,10 +170,7 @@ export const topologyShape = record(
     images: optional(described("Images of your own", list(declaredImageShape, { max: 20 }))),
     repositories: optional(described("Repositories on the Git server", list(declaredRepositoryShape, { max: 10 }))),
     profile: optional(
-      described(
-        "The generation of cluster components. Use the latest in new files; a file without it gets 1",
-        integerShape(firstProfile, latestProfile),
-      ),
+      described("The generation of cluster components. Default: the latest", integerShape(firstProfile, latestProfile)),
     ),
   },
   { one: ["nodes", "nodesPerZone"], none: true },

@@ -65,12 +65,7 @@ export const frontMatterShape = record({
   panels: optional(panelsShape),
   needs: optional(described("Lessons that should come before", list(name, { max: 10 }))),
   minutes: described("The estimated duration", integerShape(1, 600)),
-  cluster: optional(
-    described(
-      "The cluster's topology. Set `profile: 6`, or the lesson gets the first release's cluster",
-      topologyShape,
-    ),
-  ),
+  cluster: optional(described("The cluster's topology", topologyShape)),
   scenario: optional(
     described("A scenario file in the same folder that runs during the lesson", oneOf("scenario.yaml")),
   ),

@@ -1,7 +1,7 @@
 import { compile } from "../../../core/cel/compile.ts"
 import { ExpressionError } from "../../../core/cel/syntax.ts"
 import { fits } from "../../../core/cel/types.ts"
-import { firstProfile } from "../../../world/cluster/profile-ids.ts"
+import { latestProfile } from "../../../world/cluster/profile-ids.ts"
 import type { Expression, Files, Lesson, Problem } from "../contract.ts"
 import { stepsIn, type LessonItem } from "./directives.ts"
 import type { FrontMatter } from "./front-matter.ts"
@@ -134,7 +134,8 @@ const lessonOf = (
   panels,
   needs,
   minutes,
-  cluster: { profile: firstProfile, ...cluster },
+  cluster: { profile: latestProfile, ...cluster },
+  ...(cluster?.["profile"] === undefined && { namesNoProfile: true }),
   focus,
   fidelity,
   recap,

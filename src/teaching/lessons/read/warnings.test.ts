@@ -4,16 +4,6 @@ import { lessonFileWarnings } from "./warnings.ts"
 const lessonWarnings = (text: string) => lessonFileWarnings({ "lesson.md": text })
 const lesson = (cluster: string) => `---\nid: a\ntitle: A\nminutes: 5\n${cluster}\n---\nText.\n`
 
-it("warns of a lesson that names no profile, at the line of its cluster", () => {
-  const message = expect.stringContaining("no profile is set")
-  expect(lessonWarnings(lesson("cluster: {nodes: 2}"))).toMatchObject([{ line: 5, message }])
-  expect(lessonWarnings(lesson(""))).toMatchObject([{ message }])
-})
-
-it("accepts any profile that is named, also the first", () => {
-  expect(lessonWarnings(lesson("cluster: {profile: 1}"))).toEqual([])
-})
-
 it("warns of Markdown that is not rendered, in every translation, but not in the front matter", () => {
   const text = `${lesson("summary: ~~old~~\ncluster: {profile: 3}")}\n- [ ] Scale it\n`
   expect(lessonFileWarnings({ "lesson.md": text, "lesson.de.md": text, "notes.md": text })).toMatchObject([

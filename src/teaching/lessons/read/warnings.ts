@@ -1,15 +1,12 @@
 import { findUnrendered } from "../../../core/base/unrendered-markdown.ts"
-import { missingProfileWarning } from "../../../world/cluster/profile-ids.ts"
 import { choiceWarnings } from "../choices.ts"
 import type { Files, Lesson, Problem } from "../contract.ts"
-import { frontMatterOf } from "./split.ts"
 import { isLab } from "../labs/folder.ts"
 import { readLab } from "../labs/read-lab.ts"
 
 /** What is probably a mistake in a lesson.md or its translations, but does not keep the lesson from opening. */
 export const lessonFileWarnings = (files: Files): readonly Problem[] => [
   ...labWarnings(files),
-  ...profileWarnings(files["lesson.md"] ?? ""),
   ...Object.entries(files).flatMap(([file, text]) =>
     /^lesson(\.[\w-]+)?\.md$/.test(file) ? markdownWarnings(file, text) : [],
   ),
@@ -18,13 +15,6 @@ export const lessonFileWarnings = (files: Files): readonly Problem[] => [
 function labWarnings(files: Files): readonly Problem[] {
   const lesson = isLab(files) ? readLab(files) : undefined
   return lesson && "lab" in lesson ? lesson.lab.gaps.map((gap) => ({ ...gap, field: "warning" })) : []
-}
-
-function profileWarnings(text: string): readonly Problem[] {
-  const frontMatter = frontMatterOf(text)
-  if (!frontMatter || frontMatter.head.cluster?.["profile"] !== undefined) return []
-  const line = frontMatter.lineOf("cluster")
-  return [{ file: "lesson.md", line, field: "warning", message: `cluster: ${missingProfileWarning}` }]
 }
 
 function markdownWarnings(file: string, text: string): readonly Problem[] {

@@ -1,11 +1,12 @@
-// The scenario that is being written. Its YAML text is all that is stored, valid or not.
+// The scenario that is being written. Its YAML text is stored as it is, valid or not.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { isObject } from "../../../core/base/json.ts"
 import type { DraftFiles } from "../../../worker/protocol/builder.ts"
 import { randomId } from "../../platform/random-id.ts"
 import { hostStorage, tabStorage } from "../../platform/storage.ts"
-import { latestProfile } from "../../../worker/protocol/time.ts"
+import { firstProfile, latestProfile } from "../../../worker/protocol/time.ts"
+import { pinScenario } from "../../../teaching/lessons/pin-profile.ts"
 
 export const emptyDraft: DraftFiles = {
   scenario: `apiVersion: orrery.dev/v1alpha1
@@ -32,7 +33,21 @@ const draftPrefix = "builder.draft."
 const currentKey = "builder.current"
 const undoableMax = 200
 
-export function isDraft(value: unknown): value is DraftFiles {
+/** A draft in the browser's storage or in a backup. */
+export interface StoredDraft extends DraftFiles {
+  /** The profile that it ran on if its text names none. Up to 0.6.0, that was the first, and was not stored. */
+  readonly defaultProfile?: number
+}
+
+export const toStored = (draft: DraftFiles): StoredDraft => ({ ...draft, defaultProfile: latestProfile })
+
+const fromStored = ({ defaultProfile = firstProfile, ...draft }: StoredDraft): DraftFiles =>
+  defaultProfile === latestProfile ? draft : { ...draft, scenario: pinScenario(draft.scenario, defaultProfile) }
+
+const writeDraft = (id: string, draft: DraftFiles): boolean =>
+  hostStorage.setItem(draftPrefix + id, JSON.stringify(toStored(draft)))
+
+export function isDraft(value: unknown): value is StoredDraft {
   if (!isObject(value) || !isObject(value["manifests"])) return false
   return [value["scenario"], value["solution"], ...Object.values(value["manifests"])].every(
     (each) => typeof each === "string",
@@ -41,7 +56,7 @@ export function isDraft(value: unknown): value is DraftFiles {
 
 function storedDraft(id: string): DraftFiles | undefined {
   const value = hostStorage.getJson(draftPrefix + id)
-  return isDraft(value) ? value : undefined
+  return isDraft(value) ? fromStored(value) : undefined
 }
 
 export const storedDrafts = (): readonly { readonly id: string; readonly draft: DraftFiles }[] =>
@@ -52,10 +67,10 @@ export const storedDrafts = (): readonly { readonly id: string; readonly draft: 
   })
 
 /** Stores the drafts of a backup that this browser lacks. False if storage refuses one. */
-export function restoreDrafts(drafts: readonly DraftFiles[]): boolean {
+export function restoreDrafts(drafts: readonly StoredDraft[]): boolean {
   const known = new Set(storedDrafts().map(({ draft }) => JSON.stringify(draft)))
-  const missing = drafts.map((draft) => JSON.stringify(draft)).filter((text) => !known.has(text))
-  return missing.map((text) => hostStorage.setItem(draftPrefix + randomId(), text)).every(Boolean)
+  const missing = drafts.map(fromStored).filter((draft) => !known.has(JSON.stringify(draft)))
+  return missing.map((draft) => writeDraft(randomId(), draft)).every(Boolean)
 }
 
 const opened = (id: string): DraftState => ({
@@ -94,7 +109,7 @@ function remember(id: string): void {
 function store(state: Pick<DraftState, "draft" | "undoable" | "redoable">): void {
   const { id } = draftStore.getState()
   remember(id)
-  draftStore.setState({ ...state, isUnsaved: !hostStorage.setItem(draftPrefix + id, JSON.stringify(state.draft)) })
+  draftStore.setState({ ...state, isUnsaved: !writeDraft(id, state.draft) })
 }
 
 let lastGesture: string | undefined

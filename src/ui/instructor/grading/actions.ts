@@ -14,7 +14,7 @@ import {
 import type { Submission, Grade } from "../../../worker/protocol/grading.ts"
 import { addMessages, translateMessage } from "../../../messages/format.ts"
 import type { DrillTitle } from "../../../teaching/lessons/contract.ts"
-import { bundleOf, library } from "../../learning/course/library.ts"
+import { writtenBundleOf, library } from "../../learning/course/library.ts"
 import type { Upload } from "../../tools/editor/files/uploads.ts"
 import { pace, readScenario } from "../../cluster/engine/connection.ts"
 import { loadArchive } from "./archive.ts"
@@ -105,7 +105,7 @@ export function replaceSubmissions(submissions: readonly Submission[]): Promise<
 /** Grades against a scenario from the course home. */
 export const chooseScenario = ({ path, file }: DrillTitle): void =>
   regradeAfter(async () => {
-    const files = await bundleOf(path)
+    const files = await writtenBundleOf(path)
     if (!files) throw new Error(library.getState().error)
     grading.setState({ files, scenarioFile: file })
     await loadScenario()

@@ -3,7 +3,7 @@ import { assignmentsOf, drawScenario } from "../../../teaching/lessons/assignmen
 import {
   archiveOf,
   assignmentsIn,
-  bundleOf,
+  writtenBundleOf,
   drillsIn,
   lessonsIn,
   library,
@@ -23,7 +23,7 @@ export async function gradedCourse(accepted: readonly string[]): Promise<GradedC
   loaded(state.catalog)
   const assigned = assignmentsIn(state)
   const lessons = lessonsIn(state)
-  const filesOf = once(async (key) => loaded(await bundleOf(key)))
+  const filesOf = once(async (key) => loaded(await writtenBundleOf(key)))
   const releasesOf = once(async (id) => loaded(await archiveOf(id)))
   let passingValues: ReturnType<typeof loadPassingValues> | undefined
   return {

@@ -24,6 +24,7 @@ import { translateCatalog, translateSyllabus, translateTitle } from "../../../te
 import { headingText, requestedLanguage } from "./language.ts"
 import { errorText } from "../../platform/error-text.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
+import { firstProfile, latestProfile } from "../../../worker/protocol/time.ts"
 
 /** A lesson, drill or syllabus from a URL, a folder or a zip. */
 export interface Imported {
@@ -34,6 +35,8 @@ export interface Imported {
   readonly drill?: DrillTitle
   readonly syllabus?: Syllabus
   readonly files: Files
+  /** The profile of those files that name none. Up to 0.6.0, that was the first, and was not stored. */
+  readonly defaultProfile?: number
   /** The URL that opens it again; undefined for local files. */
   readonly url: string | undefined
 }
@@ -155,6 +158,22 @@ export const importedAs = (key: string): Imported | undefined =>
 
 /** The files of a lesson or drill. Undefined, with an error on the course home, if they cannot be loaded. */
 export async function bundleOf(key: string): Promise<Files | undefined> {
+  const imported = importedAs(key)
+  const profile = imported ? (imported.defaultProfile ?? firstProfile) : latestProfile
+  return profile === latestProfile ? writtenBundleOf(key) : bundleOnProfile(key, profile)
+}
+
+/** The same, with this profile wherever the files name none. */
+export async function bundleOnProfile(key: string, profile: number): Promise<Files | undefined> {
+  const [files, pinning] = await Promise.all([
+    writtenBundleOf(key),
+    import("../../../teaching/lessons/pin-profile.ts").catch(showError),
+  ])
+  return files && pinning?.pinFiles(files, profile)
+}
+
+/** The same, as their author wrote them. Grading needs these, because each result has a profile of its own. */
+export async function writtenBundleOf(key: string): Promise<Files | undefined> {
   return importedAs(key)?.files ?? (await loadSiteData<Files>(bundlePath(key)).catch(showError))
 }
 
@@ -171,6 +190,7 @@ export async function addImports(found: Library, source?: string): Promise<reado
   const added = entries.map(({ name, ...entry }, i) => ({
     ...entry,
     position: first + i,
+    defaultProfile: latestProfile,
     url: source && (entry.syllabus ? source : `${source}#${name}`),
   }))
   for (const syllabus of syllabusesIn(library.getState())) listCourse(syllabus)

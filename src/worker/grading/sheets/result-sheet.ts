@@ -19,6 +19,7 @@ import { equalJson } from "../../../core/base/json.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import { incidentNotes } from "../../../world/scenarios/incident/report.ts"
 import { replayNotes } from "./replay-notes.ts"
+import { profileNote } from "./profile-note.ts"
 
 /** Grades submissions in parallel and returns the rows in the same order. */
 export async function gradeAll(
@@ -115,6 +116,7 @@ export function notesOf(grade: Grade): readonly string[] {
     ...grade.warnings,
     ...replayNotes(grade),
     ...version,
+    ...(grade.earlierProfile === undefined ? [] : [profileNote(grade.earlierProfile)]),
     ...changed,
     ...broken,
     ...(grade.levelReached

@@ -1,5 +1,5 @@
 import type { Json, JsonObject } from "../../../../core/base/json.ts"
-import { storedDrafts } from "../../../instructor/builder/draft-store.ts"
+import { storedDrafts, toStored } from "../../../instructor/builder/draft-store.ts"
 import { allImports } from "../../../learning/course/library.ts"
 import { editedActivities, editorTextOf } from "../../../tools/editor/keep-draft.ts"
 import { allKeptTexts } from "../../../tools/editor/kept-text.ts"
@@ -38,7 +38,7 @@ export async function downloadBackup(): Promise<void> {
       activity === sandboxActivity ? [] : { activity, ...editorTextOf(activity) },
     ),
     keptTexts: Object.entries(allKeptTexts()).map(([name, text]) => ({ name, text })),
-    drafts: storedDrafts().map((stored) => stored.draft),
+    drafts: storedDrafts().map(({ draft }) => toStored(draft)),
     settings: storedSettings() as JsonObject,
     taskMarks: [...readTaskMarks()].map(([cluster, marks]) => ({ cluster, ...marks })),
     history: { laptop: historyOf("laptop").lines, node: historyOf("node").lines },

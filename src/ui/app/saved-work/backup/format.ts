@@ -5,8 +5,7 @@ import { optional, record } from "../../../../core/base/shape/record.ts"
 import { integerShape, text } from "../../../../core/base/shape/scalars.ts"
 import { dictionary, list, scalar, type Shape } from "../../../../core/base/shape/shape.ts"
 import { noProgress, readProgress } from "../../../../teaching/lessons/progress.ts"
-import type { DraftFiles } from "../../../../worker/protocol/builder.ts"
-import { isDraft } from "../../../instructor/builder/draft-store.ts"
+import { isDraft, type StoredDraft } from "../../../instructor/builder/draft-store.ts"
 import type { Imported } from "../../../learning/course/library.ts"
 import { isTab } from "../../../tools/editor/files/tab.ts"
 import type { EditorText } from "../../../tools/editor/stored-text.ts"
@@ -39,7 +38,7 @@ export interface BackupContents extends Work {
   readonly editors?: readonly ActivityText[]
   readonly keptTexts?: readonly KeptText[]
   /** The drafts of the scenario builder. Earlier backups lack them. */
-  readonly drafts?: readonly DraftFiles[]
+  readonly drafts?: readonly StoredDraft[]
   /** The saved queries of the Metrics view. Earlier backups lack them. */
   readonly queries?: readonly string[]
   readonly settings: JsonObject
@@ -154,7 +153,7 @@ export function readBackup(content: string): Result<BackupRead> {
     editor: { scratch: typeof scratch === "string" ? scratch : "", tabs: entries("editor.tabs", tabs, isTab) },
     ...("editors" in file && { editors: entries<ActivityText>("editors", file["editors"], isActivityText) }),
     ...("keptTexts" in file && { keptTexts: entries<KeptText>("keptTexts", file["keptTexts"], isKeptText) }),
-    ...("drafts" in file && { drafts: entries<DraftFiles>("drafts", file["drafts"], isDraft) }),
+    ...("drafts" in file && { drafts: entries<StoredDraft>("drafts", file["drafts"], isDraft) }),
     ...("queries" in file && { queries: entries<string>("queries", file["queries"], isText) }),
     settings: part("settings"),
     taskMarks: entries("taskMarks", file["taskMarks"], isObject),

@@ -2,14 +2,23 @@ import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 import { versionFor, wasBegunOn } from "../../../../teaching/lessons/versions.ts"
 import { requestedLanguage } from "../../course/language.ts"
 import type { LessonRead } from "../../../../worker/protocol/lesson.ts"
-import { archiveOf, bundleOf, importedAs, lessonsIn, library, loadLibrary } from "../../course/library.ts"
+import {
+  archiveOf,
+  bundleOf,
+  bundleOnProfile,
+  importedAs,
+  lessonsIn,
+  library,
+  loadLibrary,
+} from "../../course/library.ts"
 import { readLesson } from "../../../cluster/engine/connection.ts"
 import { progressStore } from "../../course/progress.ts"
 import { reportFailedDownload } from "../../course/failed-download.ts"
+import { earlierDefaultProfiles } from "../../../../worker/protocol/time.ts"
 
-/** Loads the latest version of a lesson. */
-export async function loadLesson(folder: string): Promise<LessonRead | undefined> {
-  const files = await bundleOf(folder)
+/** Loads the latest version of a lesson. With `profile`, it runs on that one unless it names its own. */
+export async function loadLesson(folder: string, profile?: number): Promise<LessonRead | undefined> {
+  const files = await (profile === undefined ? bundleOf(folder) : bundleOnProfile(folder, profile))
   const read = files && (await readLesson(files, requestedLanguage()))
   if (files && !read) reportFailedDownload()
   const id = importedAs(folder)?.lesson?.id
@@ -23,8 +32,16 @@ export async function loadLesson(folder: string): Promise<LessonRead | undefined
 export async function versionInProgress(latest: Lesson): Promise<Lesson | undefined> {
   const record = progressStore.getState().journeys[latest.id]
   if (!record || record.walk.open === 0 || wasBegunOn(latest, record)) return latest
-  const released = await releasedVersions(latest)
-  return released && versionFor(record, latest, released)
+  const [released, onEarlierProfiles] = await Promise.all([releasedVersions(latest), earlierProfilesOf(latest)])
+  return released && onEarlierProfiles && versionFor(record, latest, [...released, ...onEarlierProfiles])
+}
+
+/** A lesson that names no profile, as earlier releases ran it. Undefined if it cannot be loaded. */
+async function earlierProfilesOf({ id, namesNoProfile }: Lesson): Promise<readonly Lesson[] | undefined> {
+  const folder = namesNoProfile && (await folderOf(id))
+  if (folder === undefined) return []
+  const read = await Promise.all(earlierDefaultProfiles.map((profile) => loadLesson(folder, profile)))
+  return read.includes(undefined) ? undefined : read.flatMap((each) => each?.lesson ?? [])
 }
 
 /** The released versions of a lesson, oldest first. Undefined if they cannot be loaded. */
