@@ -23,7 +23,8 @@ export async function withLinks(report: Report, links: Links): Promise<LinkedRep
       notes.add("The manifest is too long for a link. Open its failures from Test my manifest in the page.")
       return { ...loss, link: null }
     }
-    if (copy?.replaced.length) notes.add(`The links have placeholders for ${copy.replaced.join(", ")}.`)
+    if (copy?.replaced.length)
+      notes.add(`The links have placeholders for the private values in ${copy.replaced.join(", ")}.`)
     const difference = copy && differenceText(copy)
     if (difference)
       notes.add(`The link for ${loss.service} under "${title}" ${difference}. --keep-secrets keeps the real values.`)

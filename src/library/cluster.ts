@@ -141,7 +141,7 @@ class Cluster implements Api.Cluster {
     const difference = copy && differenceText(copy)
     if (difference)
       console.warn(
-        `Orrery: the link ${difference}. To keep the values of ${copy.replaced.join(", ")}, pass { keepSecrets: true }.`,
+        `Orrery: the link ${difference}. To keep the private values in ${copy.replaced.join(", ")}, pass { keepSecrets: true }.`,
       )
     return `${site.replace(/#.*/s, "")}#${link.value}`
   }

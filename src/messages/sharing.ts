@@ -27,14 +27,14 @@ export const sharing = {
     exam: "There is no HTML, because an embed cannot hold a graded exam.",
   },
   secrets: {
-    replaced: "These values are replaced with placeholders: {{names}}.",
-    included: "Anyone with the link or the file can read these values: {{names}}.",
+    replaced: "Placeholders replace the private values in {{names}}.",
+    included: "Anyone with the link or the file can read the private values in {{names}}.",
     include: "Include the real values",
     differs:
       "With the placeholders, the copy turns out differently.\n{{subject}}: {{recorded}} here, {{replayed}} in the copy.",
     unchecked: "The copy could not be replayed with the placeholders, so it may turn out differently.",
     authors:
-      "A lesson, scenario or figure is shared as it was written. Anyone with the link or a file can read these values: {{names}}.",
+      "A lesson, scenario or figure is shared as it was written. Anyone with the link or a file can read the private values in {{names}}.",
     more: "{{names}} and {{count}} more",
   },
   figure: {

@@ -47,11 +47,11 @@ export class Sharing {
   }
 
   async #shareFiltered(request: ShareRequest, original: Saved): Promise<void> {
-    const { saved, ...secrets } = await awaitSlices(filteredCopy(original), async () => {
+    const { saved, view, ...secrets } = await awaitSlices(filteredCopy(original, request.view), async () => {
       await this.#state.soon()
       if (this.#latest !== request) throw new Superseded()
     })
-    await this.#respond(request, saved, secrets)
+    await this.#respond({ ...request, view }, saved, secrets)
   }
 
   async #respond({ id, view, compared }: ShareRequest, saved: Saved, secrets?: FilteredSecrets): Promise<void> {

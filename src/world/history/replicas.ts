@@ -55,6 +55,17 @@ export class ReplicaPairs {
     if (closest) this.#names.set(pod.uid, closest.name)
     return closest
   }
+
+  /** A function that turns the name or address of one of `pods` into its counterpart's, and keeps any other word. */
+  renaming(pods: readonly Replica[], others: readonly Replica[]): (word: string) => string {
+    const words = new Map<string, string>()
+    for (const pod of pods) {
+      const counterpart = this.counterpartOf(pod, others)
+      if (counterpart) words.set(pod.name, counterpart.name)
+      if (counterpart?.ip && pod.ip) words.set(pod.ip, counterpart.ip)
+    }
+    return (word) => words.get(word) ?? word
+  }
 }
 
 /** What makes two Pods the same replica, the most important first. */

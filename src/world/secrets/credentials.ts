@@ -7,7 +7,7 @@ export interface Span {
 }
 
 export interface Credential extends Span {
-  /** The variable, key or flag that it is given to. */
+  /** The variable, key or flag that it is given to, or else a phrase such as "a URL". */
   readonly name: string
   /** As written, without its quotes. */
   readonly value: string
@@ -107,16 +107,16 @@ const valueFirst = new RegExp(
 
 /** Each has the password as its last group. */
 const passwords: readonly (readonly [name: string, pattern: RegExp])[] = [
-  ["URL", /:\/\/[^\s/:@"']{0,200}:(?!\d+[/?,;])([^\s"'@]{1,400}(?:@[^\s"'@/,]{0,200}){0,5})(?=@)/g],
-  ["URL", /:\/\/([\w-]{20,400})(?=@)/g],
-  ["URL", /\w:([^\s"':]{1,400})(?=@(?:tcp|unix)\()/g],
-  ["curl", /\bcurl\b.{0,400}? (?:-u|--user)[ =]?["']?[^\s:]{1,200}:([^\s"']+)/g],
-  ["mysql", /\b(?:mysql|mariadb)\w*\b.{0,400}? -p["']?([^\s"',]+)/g],
-  ["redis-cli", /\bredis-cli\b.{0,400}? -a +["']?([^\s"',]+)/g],
-  ["docker login", /\b(?:docker|podman) login\b.{0,400}? -p +["']?([^\s"']+)/g],
-  ["SQL", /\bidentified (?:with \w+ )?by '([^'\n]+)/gi],
-  ["Authorization", /\b(?:Bearer|Basic) +(?=[\w+/.=-]*[\dA-Z=])([\w+/.=-]{12,})/g],
-  ["private key", /PRIVATE KEY-----(?:\s|\\+n)+([^-]{16,20000}[\w=])(?=(?:\s|\\+n)+-----END)/g],
+  ["a URL", /:\/\/[^\s/:@"']{0,200}:(?!\d+[/?,;])([^\s"'@]{1,400}(?:@[^\s"'@/,]{0,200}){0,5})(?=@)/g],
+  ["a URL", /:\/\/([\w-]{20,400})(?=@)/g],
+  ["a URL", /\w:([^\s"':]{1,400})(?=@(?:tcp|unix)\()/g],
+  ["a curl command", /\bcurl\b.{0,400}? (?:-u|--user)[ =]?["']?[^\s:]{1,200}:([^\s"']+)/g],
+  ["a mysql command", /\b(?:mysql|mariadb)\w*\b.{0,400}? -p["']?([^\s"',]+)/g],
+  ["a redis-cli command", /\bredis-cli\b.{0,400}? -a +["']?([^\s"',]+)/g],
+  ["a docker command", /\b(?:docker|podman) login\b.{0,400}? -p +["']?([^\s"']+)/g],
+  ["an SQL statement", /\bidentified (?:with \w+ )?by '([^'\n]+)/gi],
+  ["an Authorization header", /\b(?:Bearer|Basic) +(?=[\w+/.=-]*[\dA-Z=])([\w+/.=-]{12,})/g],
+  ["a private key", /PRIVATE KEY-----(?:\s|\\+n)+([^-]{16,20000}[\w=])(?=(?:\s|\\+n)+-----END)/g],
 ]
 
 function lineBefore(text: string, at: number): string {

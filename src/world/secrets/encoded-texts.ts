@@ -10,6 +10,8 @@ export const base64Run =
 
 /** A chart's archive, in a dropped folder, with a Secret that holds encoded credentials. */
 const depthMax = 8
+/** Enough for the header of a tar file. */
+const headDigits = 400
 
 export const isBase64 = (text: string): boolean => text.length % 4 === 0 && /^[A-Za-z\d+/]+={0,2}$/.test(text)
 
@@ -21,6 +23,13 @@ export const decoded = (digits: string): string => fileTextOf(bytesIn(digits))
 export const isReadable = (text: string): boolean => !isBinary(text) && !/[^\P{Cc}\t\r\n]/u.test(text)
 
 const isTar = (text: string): boolean => text.slice(0, 262).includes("\0ustar")
+
+/** Judges by the beginning, because decoding a large binary file is slow. */
+function mayHoldText(digits: string): boolean {
+  const head = decoded(digits.slice(0, headDigits))
+  // The last character may be cut in two.
+  return isReadable(digits.length > headDigits ? head.slice(0, -3) : head) || isGzip(head) || isTar(head)
+}
 
 /** Applies `change` to a text and to every text that is encoded in it. What does not change keeps its encoding. */
 export function mapTexts(text: string, change: (plain: string) => string, depth = 0): string {
@@ -38,7 +47,7 @@ export function mapTexts(text: string, change: (plain: string) => string, depth 
   }
   const innerOfBase64 = (run: string): string => {
     const digits = run.length < 8 ? "" : run.replaceAll(/\s/g, "")
-    const plain = isBase64(digits) ? decoded(digits) : ""
+    const plain = isBase64(digits) && mayHoldText(digits) ? decoded(digits) : ""
     const changed = plain !== "" && (isReadable(plain) || isGzip(plain) || isTar(plain)) ? inner(plain) : plain
     return changed === plain ? run : encoded(changed)
   }

@@ -2,7 +2,7 @@
 import { base64Url } from "../../core/base/base64.ts"
 import { fileBytesOf } from "../../core/base/binary-text.ts"
 import { credentialsIn, type Span } from "./credentials.ts"
-import { base64Run, encoded, isBase64, mapTexts } from "./encoded-texts.ts"
+import { base64Run, encoded, isBase64, mapTexts, textsIn } from "./encoded-texts.ts"
 import { plainForm, SearchableText } from "./occurrences.ts"
 import { privateValuesIn, type PrivateValue } from "./private-values.ts"
 
@@ -25,7 +25,8 @@ export class SecretFilter {
 
   /** The filter for the Secrets and passwords that are written in some texts. */
   static of(...texts: readonly string[]): SecretFilter {
-    return new SecretFilter(privateValuesIn(texts), texts)
+    const decodedTexts = texts.flatMap(textsIn)
+    return new SecretFilter(privateValuesIn(decodedTexts), decodedTexts)
   }
 
   /** No placeholder is a word that `texts` already have. */

@@ -23,7 +23,7 @@ test("a recording without private values is shared as it is, and is not replayed
   const saved = savedOf(clusterAfter("kubectl create deployment web --image=nginx"))
   expect(filteredCopy(saved).next()).toEqual({
     done: true,
-    value: { saved, replaced: [], authors: [], differences: [] },
+    value: { saved, view: {}, replaced: [], authors: [], differences: [] },
   })
 })
 
@@ -49,8 +49,9 @@ test("a database still accepts its password, and commands reach its renamed Pod 
   cluster.run(seconds(60))
   const pod = cluster.command("kubectl get pods -o name").output.trim()
   expect(cluster.enter(`kubectl exec ${pod} -- psql postgres://postgres:comet-42@db -c 'select 1'`)).toBe("")
-  const copy = copyOf(cluster)
+  const copy = runSlices(filteredCopy(savedOf(cluster), { selection: pod }))
   expect(copy.differences).toEqual([])
+  expect(linesOf(copy).at(-1)).toContain(copy.view["selection"])
   expect(linesOf(copy).at(-1)).toMatch(/^kubectl exec pod\/db-\S+ -- psql postgres:\/\/postgres:hidden1@db/)
   expect(linesOf(copy).at(-1)).not.toContain(pod)
 })

@@ -1,18 +1,20 @@
 // Makes the copy of a recording that other people get. See README.md.
 import { deepFreeze } from "../../core/base/freeze.ts"
-import { stringsIn } from "../../core/base/json.ts"
+import { mapStrings, stringsIn, type JsonObject } from "../../core/base/json.ts"
 import type { Sliced } from "../../core/base/slices.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
 import { replacePodWords, ReplicaPairs, replicasIn } from "../history/replicas.ts"
-import { inspectRecording, keyOf } from "./inspect-recording.ts"
+import { inspectRecording, isLong, keyOf } from "./inspect-recording.ts"
 import { sourcesIn } from "./private-values.ts"
 import { Replayer } from "./replay.ts"
 import { differencesFrom } from "./results.ts"
-import { scriptsOf, withChangedTexts } from "./user-texts.ts"
+import { allInputsOf, scriptsOf, textsOf, withChangedTexts } from "./user-texts.ts"
 
 export interface FilteredCopy {
   readonly saved: Saved
+  /** The view that was given, which may select an object by its name. */
+  readonly view: JsonObject
   /** Where the replaced values came from, such as "Secret db". If there are none, the copy is the recording itself. */
   readonly replaced: readonly string[]
   /** The Secrets and passwords that a lesson or scenario starts with. They stay, because goals may check them. */
@@ -21,13 +23,20 @@ export interface FilteredCopy {
   readonly differences: readonly OutcomeDifference[] | undefined
 }
 
-export function* filteredCopy(original: Saved): Sliced<FilteredCopy> {
+export function* filteredCopy(original: Saved, originalView: JsonObject = {}): Sliced<FilteredCopy> {
   const { filter, results, namedPods, stops } = yield* inspectRecording(original)
   const authors = sourcesIn(stringsIn(scriptsOf(original).map(({ manifests }) => manifests)))
-  if (filter.sources.length === 0) return { saved: original, replaced: [], authors, differences: [] }
-  const replace = (text: string): string => filter.replace(text)
+  if (filter.sources.length === 0)
+    return { saved: original, view: originalView, replaced: [], authors, differences: [] }
+  const longTexts = new Map<string, string>()
+  for (const text of allInputsOf(original).flatMap(textsOf).filter(isLong)) {
+    longTexts.set(text, filter.replace(text))
+    yield
+  }
+  const replace = (text: string): string => longTexts.get(text) ?? filter.replace(text)
   const { hash: _hash, outcomes: _outcomes, ...unchecked } = original
   let saved = withChangedTexts(unchecked, replace)
+  let view = mapStrings(originalView, replace)
   let differences: FilteredCopy["differences"]
   const replayer = new Replayer()
   for (const stop of results ? stops : []) {
@@ -38,17 +47,17 @@ export function* filteredCopy(original: Saved): Sliced<FilteredCopy> {
       beforeInput(input, kernel) {
         const pods = namedPods.get(keyOf(stop.branch, input)) ?? []
         if (pods.length === 0) return input
-        const names = new Map<string, string>()
-        for (const pod of pods) {
-          const other = pairs.counterpartOf(pod, replicasIn(kernel))
-          if (other) names.set(pod.name, other.name).set(pod.ip, other.ip || pod.ip)
-        }
-        const changed = deepFreeze({ ...input, body: replacePodWords(input.body, (word) => names.get(word) ?? word) })
+        const changed = deepFreeze({
+          ...input,
+          body: replacePodWords(input.body, pairs.renaming(pods, replicasIn(kernel))),
+        })
         renamed.set(input.number, changed)
         return changed
       },
       atSavedMoment(kernel, inputs) {
         differences = results && differencesFrom(results, replace, kernel, inputs)
+        const rename = pairs.renaming(results?.pods ?? [], replicasIn(kernel))
+        view = mapStrings(view, (text) => text.split("/").map(rename).join("/"))
         saved = { ...saved, outcomes: outcomesOf(kernel, inputs) }
       },
     })
@@ -59,7 +68,7 @@ export function* filteredCopy(original: Saved): Sliced<FilteredCopy> {
     )
     saved = { ...saved, branches }
   }
-  return { saved, replaced: filter.sources.map(replace), authors, differences }
+  return { saved, view, replaced: filter.sources.map(replace), authors, differences }
 }
 
 /** Completes "The link …", for the command line and the library. Undefined if the copy turns out the same. */

@@ -26,6 +26,12 @@ export interface Inspection {
   readonly stops: readonly Stop[]
 }
 
+/** The decoded texts of an input. */
+interface Written {
+  readonly at: number
+  readonly texts: readonly string[]
+}
+
 /** What the cluster has printed or stored, and the time of the last input before that. */
 interface Shown {
   readonly after: number
@@ -36,14 +42,20 @@ const mayMakeSecret = /\bsecrets?\b(?!["']?:)|secretGenerator|\bhelm[ :]/i
 /** Long enough for a command to write its Secrets. */
 const commandTime = seconds(30)
 
+/** Such a text gets a slice of work to itself. */
+export const isLong = (text: string): boolean => text.length > 10_000
+
 export const keyOf = (branch: number, { number }: Input): string => `${branch}/${number}`
 
 export function* inspectRecording(saved: Saved): Sliced<Inspection> {
-  const inputs = allInputsOf(saved)
-  const texts = inputs.flatMap(textsOf)
+  const written: Written[] = []
+  for (const input of allInputsOf(saved).toSorted((a, b) => a.at - b.at)) {
+    written.push({ at: input.at, texts: textsOf(input).flatMap(textsIn) })
+    if (textsOf(input).some(isLong)) yield
+  }
+  const texts = written.flatMap((each) => each.texts)
   const namedPods = new Map<string, readonly Replica[]>()
-  const hasNothing =
-    privateValuesIn(texts).length === 0 && !texts.flatMap(textsIn).some((text) => mayMakeSecret.test(text))
+  const hasNothing = !texts.some((text) => mayMakeSecret.test(text)) && privateValuesIn(texts).length === 0
   if (hasNothing) return { filter: new SecretFilter([], []), results: undefined, namedPods, stops: [] }
 
   const stops = stopsOf(saved)
@@ -71,7 +83,9 @@ export function* inspectRecording(saved: Saved): Sliced<Inspection> {
       atSavedMoment: (kernel, sent) => void (results = resultsOf(kernel, sent)),
     })
   }
-  const values = privateValuesIn(texts, [...secrets]).filter(ownValuesOf(saved, shown))
+  const values = privateValuesIn(texts, [...secrets]).filter(
+    ownValuesOf(written, shown, authorsTextsOf(saved).flatMap(textsIn)),
+  )
   return { filter: new SecretFilter(values, texts), results, namedPods, stops }
 }
 
@@ -99,18 +113,20 @@ const printedBy = (kernel: Kernel): readonly string[] =>
   )
 
 /** A value is the user's if they wrote it before the cluster had it, and no lesson or scenario has it too. */
-function ownValuesOf(saved: Saved, shown: readonly Shown[]): (value: PrivateValue) => boolean {
+function ownValuesOf(
+  written: readonly Written[],
+  shown: readonly Shown[],
+  authorsTexts: readonly string[],
+): (value: PrivateValue) => boolean {
   const searchable = (texts: readonly string[]): readonly SearchableText[] =>
-    texts.flatMap(textsIn).map((text) => new SearchableText(text))
-  const written = allInputsOf(saved)
-    .toSorted((a, b) => a.at - b.at)
-    .map((input) => ({ at: input.at, texts: searchable(textsOf(input)) }))
-  const authors = searchable(authorsTextsOf(saved))
+    texts.map((text) => new SearchableText(text))
+  const inputs = written.map(({ at, texts }) => ({ at, texts: searchable(texts) }))
+  const authors = searchable(authorsTexts)
   return (value) => {
     const has = (text: SearchableText): boolean => text.spansOf(value).length > 0
     if (authors.some(has)) return false
-    const first = written.find(({ texts }) => texts.some(has))
-    if (!first) return value.isWord
-    return value.isWord || !shown.some(({ after, text }) => after < first.at && text.includes(value.value))
+    if (value.isWord) return true
+    const first = inputs.find(({ texts }) => texts.some(has))
+    return first !== undefined && !shown.some(({ after, text }) => after < first.at && text.includes(value.value))
   }
 }

@@ -26,12 +26,12 @@ interface Candidate {
 const placeholder = /^(hidden\d+|90000\d{3})$/
 const tokensPerValueMax = 200
 
-/** `secrets` are those that the texts have created in a cluster, by whatever means. */
+/** `texts` are decoded already (`textsIn`). `secrets` are those that they have created in a cluster, by any means. */
 export function privateValuesIn(
   texts: readonly string[],
   secrets: readonly JsonObject[] = [],
 ): readonly PrivateValue[] {
-  const plainTexts = texts.flatMap(textsIn).filter((text) => !text.includes("\0"))
+  const plainTexts = texts.filter((text) => !text.includes("\0"))
   const vocabulary = new Vocabulary(plainTexts)
   const found = new Map<string, PrivateValue>()
   const isVariable = (value: string): boolean =>
@@ -59,7 +59,7 @@ export function privateValuesIn(
 
 /** The Secrets and password variables that some texts have. */
 export const sourcesIn = (texts: readonly string[]): readonly string[] => [
-  ...new Set(privateValuesIn(texts).map(({ source }) => source)),
+  ...new Set(privateValuesIn(texts.flatMap(textsIn)).map(({ source }) => source)),
 ]
 
 const entriesOf = (mapping: Json | undefined): readonly (readonly [key: string, value: string])[] =>

@@ -7,12 +7,14 @@ import type { Input, Outcomes } from "../../core/sim/recording.ts"
 import { servedUnder } from "../cluster/observe.ts"
 import { compareOutcomes, outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
 import { podLook } from "../cluster/pod-look.ts"
+import { replicasIn, type Replica } from "../history/replicas.ts"
 import type { FlowState, TrafficState } from "../traffic/types.ts"
 
 export interface Results {
   readonly outcomes: Outcomes
   /** What a stored recording's outcomes leave out, and a replaced value may break. */
   readonly others: Readonly<Record<string, string>>
+  readonly pods: readonly Replica[]
 }
 
 export function resultsOf(kernel: Kernel, inputs: readonly Input[]): Results {
@@ -28,7 +30,11 @@ export function resultsOf(kernel: Kernel, inputs: readonly Input[]): Results {
   const flows = Object.values(traffic?.flows ?? {}).map(
     (flow) => [`Traffic to ${flow.spec.target}`, answeredIn(flow)] as const,
   )
-  return { outcomes: outcomesOf(kernel, inputs), others: Object.fromEntries([...pods, ...jobs, ...flows]) }
+  return {
+    outcomes: outcomesOf(kernel, inputs),
+    others: Object.fromEntries([...pods, ...jobs, ...flows]),
+    pods: replicasIn(kernel),
+  }
 }
 
 /** Pods with other names have other timings, so the exact count may differ. */

@@ -6,7 +6,7 @@ import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { splitDocuments } from "../../core/base/yaml-split.ts"
 
 const mentionsSecret = /kind\\*["']?: *\\*["']?Secret|SecretList/
-const hereDocument = /<<-? *["'\\]?([\w-]+).*\n([^]*?)^\t*\1$/gm
+const hereDocument = /<<-? *["'\\]?([\w-]+)\b.*\n([^]*?)^\t*\1$/gm
 
 export function secretsWrittenIn(text: string): readonly JsonObject[] {
   if (!mentionsSecret.test(text)) return secretsInCommands(text)
