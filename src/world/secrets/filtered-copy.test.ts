@@ -71,6 +71,17 @@ test("a copy that turns out differently says how @slow", () => {
   expect(copyOf(cluster).differences).toEqual([{ subject: "Pod default/web", recorded: "ready", replayed: "failed" }])
 })
 
+test("a copy whose image has the replaced password built in says that logins are refused @slow", () => {
+  const cluster = clusterAfter(
+    "kubectl run db --image=postgres:17 --env=POSTGRES_PASSWORD=postgres --port=5432 --expose",
+    "kubectl run worker --image=dockersamples/examplevotingapp_worker",
+  )
+  cluster.run(seconds(60))
+  expect(copyOf(cluster).differences).toEqual([
+    { subject: "Logins", recorded: "none is refused", replayed: "some are refused" },
+  ])
+})
+
 test("a token that the cluster has printed is not the user's, and stays", () => {
   const cluster = clusterAfter()
   const token = cluster.command("kubectl create token default").output.trim()

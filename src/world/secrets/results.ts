@@ -4,6 +4,7 @@ import { nameOf, numberAt, textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input, Outcomes } from "../../core/sim/recording.ts"
+import { containerLog } from "../../machine/containers/log-lines.ts"
 import { servedUnder } from "../cluster/observe.ts"
 import { compareOutcomes, outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
 import { podLook } from "../cluster/pod-look.ts"
@@ -20,9 +21,14 @@ export interface Results {
 export function resultsOf(kernel: Kernel, inputs: readonly Input[]): Results {
   const titleOf = (object: JsonObject): string =>
     `${textAt(object, "kind")} ${textAt(object, "metadata", "namespace")}/${nameOf(object)}`
-  const pods = (servedUnder(kernel, "/registry/pods/") as readonly Pod[])
+  const allPods = servedUnder(kernel, "/registry/pods/") as readonly Pod[]
+  const pods = allPods
     .filter(({ metadata }) => !metadata.ownerReferences?.length)
     .map((pod) => [titleOf(pod), podLook(pod, false)] as const)
+  const logins = [
+    "Logins",
+    allPods.some((pod) => logsRefusedLogin(pod, kernel)) ? "some are refused" : "none is refused",
+  ] as const
   const jobs = servedUnder(kernel, "/registry/jobs/").map(
     (job) => [titleOf(job), `${numberAt(job, "status", "succeeded")} succeeded`] as const,
   )
@@ -32,9 +38,18 @@ export function resultsOf(kernel: Kernel, inputs: readonly Input[]): Results {
   )
   return {
     outcomes: outcomesOf(kernel, inputs),
-    others: Object.fromEntries([...pods, ...jobs, ...flows]),
+    others: Object.fromEntries([...pods, ...jobs, ...flows, logins]),
     pods: replicasIn(kernel),
   }
+}
+
+/** An image may have the replaced password built in, and keep running without its database. */
+function logsRefusedLogin({ metadata, spec }: Pod, kernel: Kernel): boolean {
+  const host = kernel.hosts.find((each) => each.spec.name === spec.nodeName)
+  if (!host || metadata.namespace === "kube-system") return false
+  return spec.containers
+    .flatMap(({ name }) => containerLog(host, { uid: metadata.uid }, name, kernel.setup.epochMicros) ?? [])
+    .some((line) => /authentication failed|Access denied for|WRONGPASS/i.test(line))
 }
 
 /** Pods with other names have other timings, so the exact count may differ. */
