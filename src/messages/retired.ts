@@ -128,6 +128,7 @@ export const retiredKeys: ReadonlySet<string> = new Set([
   "share>notice>damaged",
   "share>short>title",
   "share>title",
+  "share>unopened>stalled",
   "surveyed>about",
   "surveyed>after",
   "surveyed>again",

@@ -3,7 +3,7 @@ export const share = {
   clusters: "Clusters",
   kept: "Saved in this browser",
   here: "current",
-  unopened: { newer: "Needs a newer version", invalid: "Cannot be opened", stalled: "Did not open" },
+  unopened: { newer: "Needs a newer version", invalid: "Cannot be opened" },
   deleted: "this cluster has been deleted.",
   setupStopped: "The simulation stopped during the setup. Try again.",
   attemptUnsaved:
@@ -82,7 +82,7 @@ export const share = {
       "This work needs a newer version of Orrery. Connect to the internet, and reload the page. The work is unchanged, and is included in hand-ins and backups.",
     unopened: "Cannot open the saved cluster: {{message}}. It is unchanged, and is included in hand-ins and backups.",
     stalled:
-      "The simulation stopped responding while it opened your work. Nothing is lost. Close other tabs, and open the work again.",
+      "The simulation stopped responding while it opened your work, and is trying again. Nothing is lost. Closing other tabs may help.",
     memory:
       "Browser storage is unavailable, so this cluster will be lost when you close the page. Save it as a file to keep it.",
     evictable:
@@ -98,7 +98,7 @@ export const share = {
     backupUnreadable: "Cannot restore this backup: {{message}}. Nothing was changed.",
     restarted: "The simulation restarted at {{time}}, before the error.",
     stoodStill:
-      "The simulation stopped responding and restarted from its last save at {{time}}. If this happens again, rewind further or undo your last action.",
+      "The simulation stopped responding and restarted from its last save at {{time}}. If this happens again, close other tabs, or rewind to before your last action.",
     back: "Back to my cluster",
     takeOver: "Continue it here",
     dismiss: "Close",

@@ -2,6 +2,7 @@ import { assert } from "../base/assert.ts"
 import { deepFreeze } from "../base/freeze.ts"
 import { emptyHash, hex, type Hash } from "../base/hash.ts"
 import type { Json } from "../base/json.ts"
+import { noteProgress } from "../base/progress.ts"
 import { Table } from "../base/table.ts"
 import { never, type Micros } from "../base/time.ts"
 import { forkTimer, savepointsMax, savepointTimer, startFork, type Fork } from "./fork.ts"
@@ -465,6 +466,7 @@ export class Kernel implements KernelApi {
   #handleNext(): boolean {
     let event = this.#queue.pop()
     assert(event, "nothing is pending")
+    noteProgress()
     if (event.followed) this.#followedEvents.delete(event)
     if (this.#fork) {
       if (event.timer === forkTimer && this.#fork.ended) event = { ...event, body: this.#fork.ended }

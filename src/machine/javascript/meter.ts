@@ -2,6 +2,7 @@
 // jumps, so a loop around a built-in such as `sort` or `repeat` could run for hours before it reached that limit.
 // https://webassembly.github.io/spec/core/binary/
 import { assert } from "../../core/base/assert.ts"
+import { noteProgress } from "../../core/base/progress.ts"
 
 /** The exported global that holds the remaining steps. The module traps when it is negative. */
 export const stepsExport = "remaining_steps"
@@ -173,6 +174,7 @@ function meteredBody(body: Uint8Array, checks: ReturnType<typeof checksFor>): Ui
     insert(start, checks.beforeCall)
     insert(reader.position, checks.afterCall)
   }
+  noteProgress()
   return join([...parts, body.subarray(copied)])
 }
 

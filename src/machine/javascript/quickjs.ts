@@ -1,4 +1,5 @@
 // A synchronous binding to the exports of quickjs-wasi. The package's own wrapper can only be started asynchronously.
+import { noteProgress } from "../../core/base/progress.ts"
 import { loadQuickJs } from "./binary.ts"
 import { metered, stepsExport } from "./meter.ts"
 
@@ -176,6 +177,7 @@ export class QuickJs {
     const result = this.#exports.qjs_eval(code, length, name, type === "module" ? evalModule : 0)
     this.#exports.wasm_free(code)
     this.#exports.wasm_free(name)
+    noteProgress()
     return result
   }
 
@@ -220,6 +222,7 @@ export class QuickJs {
     const result = exports.qjs_call(callee, receiver, args.length, argv)
     this.free(receiver)
     exports.wasm_free(argv)
+    noteProgress()
     return result
   }
 

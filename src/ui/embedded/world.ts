@@ -38,7 +38,7 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
   let isNew = true
   /** The latest save, in memory only. An embed stores nothing, but resumes from this if its engine hangs. */
   let lastSave: Saved | undefined
-  /** Whether the content hung the engine during its replay, which it might do again. */
+  /** Whether the content hung the engine during its first replay, which it might do again. */
   let hasHung = false
   setRouter(
     embedRoutes((context) => (hasHung ? openEmpty(options, context) : openContent(options, restoring, context))),
@@ -56,7 +56,7 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
     // A navigation in progress may open a cluster of its own.
     if (isNavigating()) await waitUntil([navigation], () => !isNavigating())
     if (world.getState().booted) return
-    hasHung = currentCluster.getState().until !== undefined
+    hasHung = !lastSave && currentCluster.getState().until !== undefined
     if (hasHung) await navigate({ type: "default" })
     else if (lastSave) restartFromSave(lastSave)
     else begin()

@@ -1,3 +1,4 @@
+import { setProgressListener } from "../../core/base/progress.ts"
 import { provideQuickJs } from "../../machine/javascript/binary.ts"
 import type { VerifyRequest } from "../protocol/class-sheet.ts"
 import type { GradeRequest } from "../protocol/grading.ts"
@@ -9,7 +10,7 @@ import { onBlocked } from "./download.ts"
 import { downloadQuickJs } from "./download-quickjs.ts"
 import { Guests } from "./guests.ts"
 import type { GuestMessage } from "../protocol/embed-private.ts"
-import type { Ping } from "./handle.ts"
+import { pingMillis, type Ping } from "./handle.ts"
 import { serveNodes, type OpenShardRequest } from "../shards/nodes-worker.ts"
 import type { WorkerRequest } from "../protocol/protocol.ts"
 import { RemoteShard } from "../shards/remote-shard.ts"
@@ -29,11 +30,17 @@ const nodesPerWorkerMax = 1_000
 /** Whether the page pings this worker, and replaces it if it stops answering. */
 let isWatched = false
 let isHidden = false
+let pingedAtMillis = 0
 
 provideQuickJs(downloadQuickJs)
 onBlocked((isBlocked) => sendPing({ type: "ping", ...(isBlocked && { blocked: true }) }))
+// A busy worker cannot answer the page's pings, so it sends its own for as long as its work advances.
+setProgressListener(() => {
+  if (performance.now() - pingedAtMillis >= pingMillis) sendPing({ type: "ping" })
+})
 
 function sendPing(ping: Ping): void {
+  pingedAtMillis = performance.now()
   if (isWatched) self.postMessage(ping)
   guests.ping(ping)
 }
@@ -60,7 +67,6 @@ const env: WorkerEnvironment = {
     const timer = setTimeout(action, millis)
     return () => clearTimeout(timer)
   },
-  reportProgress: () => sendPing({ type: "ping" }),
   isHidden: () => isHidden,
   // An iframe without an origin cannot start a second worker.
   workers: ({ nodes }) => (nodes > nodesPerWorkerMax && location.protocol !== "blob:" ? 2 : 1),

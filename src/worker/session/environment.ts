@@ -10,8 +10,6 @@ export interface WorkerEnvironment {
   readonly soon: (action: () => void) => void
   /** Calls back after a delay. Returns a function that cancels the call. */
   readonly later: (action: () => void, millis: number) => () => void
-  /** Tells a page that watches for hangs that the engine is working, although it cannot answer. */
-  readonly reportProgress?: () => void
   /** Whether the tab is hidden, or shows another page in place of the cluster. */
   readonly isHidden: () => boolean
   /** How many workers share a new simulated cluster, this one included. */

@@ -63,6 +63,27 @@ test("replaces an engine that stops answering pings, and requests frames from th
   expect(workers).toHaveLength(2)
 })
 
+test.each([{ type: "ping" }, { type: "changed" }])("keeps a slow engine that only sends %j unasked", async (data) => {
+  open(false)
+  for (let sent = 0; sent < 20; sent++) {
+    workers[0]?.onmessage({ data })
+    await vi.advanceTimersByTimeAsync(14_000)
+  }
+  expect(workers).toHaveLength(1)
+})
+
+test("gives each new engine twice as long as the one before it", async () => {
+  open(true)
+  for (const [index, seconds] of [15, 30, 60].entries()) {
+    await vi.advanceTimersByTimeAsync(1_000)
+    workers[index]!.isAlive = false
+    await vi.advanceTimersByTimeAsync(seconds * 1_000)
+    expect(workers).toHaveLength(index + 1)
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(workers).toHaveLength(index + 2)
+  }
+})
+
 test("does not time out an engine that is still loading", async () => {
   open(false)
   await vi.advanceTimersByTimeAsync(600_000)

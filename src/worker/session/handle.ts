@@ -2,14 +2,14 @@ import type { Micros } from "../../core/base/time.ts"
 import type { WorkerResponse, EngineHandle } from "../protocol/protocol.ts"
 
 /** The interval between liveness pings. */
-const pingMillis = 1_000
+export const pingMillis = 1_000
 /**
- * An engine that misses this many pings is considered hung. Missed pings are counted instead of measuring elapsed time,
- * because a suspended page sends no pings and must not mistake that time for a hang.
+ * The first engine is considered hung if it sends nothing during this many pings. Pings are counted instead of measuring
+ * elapsed time, because a suspended page sends no pings and must not mistake that time for a hang.
  */
-const unansweredMax = 15
+const firstUnansweredMax = 15
 
-/** A liveness ping, and its reply. A healthy engine replies promptly, or sends pings unasked while it is busy. */
+/** A liveness ping, and its reply. A healthy engine replies promptly, or sends pings unasked while it makes progress. */
 export interface Ping {
   readonly type: "ping"
   /** Set by the engine before a synchronous download. It cannot reply until that ends, and then sends another ping. */
@@ -32,10 +32,12 @@ export function openEngine(start: () => EngineWorker): EngineHandle {
   }
   let isFramePending = false
   /**
-   * The number of pings sent since the last reply. It is undefined while the worker is loading or blocked, because
+   * The number of pings sent since the last message. It is undefined while the worker is loading or blocked, because
    * those states have no time limit.
    */
   let unanswered: number | undefined
+  /** Doubles with each replacement, so that a single step that was only slow gets enough time in the end. */
+  let unansweredMax = firstUnansweredMax
   /** An error saved for later listeners. A worker that cannot be loaded fails before any listener is registered. */
   let broken: WorkerResponse | undefined
   const startWorker = (): EngineWorker => {
@@ -43,7 +45,8 @@ export function openEngine(start: () => EngineWorker): EngineHandle {
     isFramePending = false
     unanswered = undefined
     worker.onmessage = ({ data }: MessageEvent<WorkerResponse | Ping>) => {
-      if (data.type === "ping") return void (unanswered = data.blocked ? undefined : 0)
+      unanswered = data.type === "ping" && data.blocked ? undefined : 0
+      if (data.type === "ping") return
       if (data.type === "frame") isFramePending = false
       notify(data)
     }
@@ -69,6 +72,7 @@ export function openEngine(start: () => EngineWorker): EngineHandle {
       unanswered++
       return worker.postMessage({ type: "ping" } satisfies Ping)
     }
+    unansweredMax *= 2
     worker.terminate()
     worker = startWorker()
     notify({ type: "replaced" })

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest"
+import { expect, onTestFinished, test } from "vitest"
+import { setProgressListener } from "../../core/base/progress.ts"
 import { micros, seconds } from "../../core/base/time.ts"
 import { FakePage } from "../fixtures/page.ts"
 import type { WorkerRequest } from "../protocol/protocol.ts"
@@ -33,8 +34,10 @@ test.each<[string, WorkerRequest[]]>([
   ["a single step", [branch, { type: "step" }]],
 ])("the engine does not look hung while %s waits for a goal's test @slow", async (_, requests) => {
   const page = await beforeTest()
-  const { progressReports } = page
+  let reports = 0
+  setProgressListener(() => reports++)
+  onTestFinished(() => setProgressListener(undefined))
   page.send(...requests)
   await page.advance()
-  expect(page.progressReports - progressReports).toBeGreaterThan(10)
+  expect(reports).toBeGreaterThan(2_000)
 })

@@ -68,9 +68,8 @@ export class RunLoop {
   }
 
   async step(): Promise<void> {
-    const { env, history, observed, timing } = this.#state
+    const { history, observed, timing } = this.#state
     timing.halt(history.now)
-    while (history.local.kernel.runAwaitedFork(eventsPerPoll)) env.reportProgress?.()
     await history.step()
     observed.poll(false)
   }

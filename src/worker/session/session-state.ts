@@ -129,10 +129,7 @@ export class SessionState {
    * yield, so no other world can open in the middle of a request.
    */
   async advanceTo(until: Micros, onPoll?: () => void): Promise<void> {
-    while (await this.history.advance(until, eventsPerPoll)) {
-      onPoll?.()
-      this.env.reportProgress?.()
-    }
+    while (await this.history.advance(until, eventsPerPoll)) onPoll?.()
   }
 
   recording(): JsonObject {

@@ -583,16 +583,64 @@ test("a link that was requested with other choices is not shown", async () => {
 })
 
 describe("after a hang", () => {
-  test("the cluster resumes from its last save; if the replay hangs too, it stays saved", async () => {
+  test("the cluster resumes from its last save; also if its replay hangs again and again", async () => {
     const page = await loadPage()
     const { id } = page.state()
     await page.saveNow()
-    await page.respond({ type: "replaced" }, { ...booted, until: 100 })
-    expect(page.state()).toMatchObject({ id, notice: { say: "stoodStill" } })
-    await page.respond({ type: "replaced" }, booted)
-    expect(page.state().id).not.toBe(id)
+    const { screen } = page.state()
+    for (const count of [1, 2, 3]) {
+      await page.respond({ type: "replaced" }, { ...booted, until: 100 })
+      expect(page.sent("open")).toHaveLength(count)
+    }
+    expect(page.state()).toMatchObject({ id, screen, notice: { say: "stoodStill" }, unopened: new Map() })
+  })
+
+  test("a saved cluster that has not booted yet is asked for again, until it opens", async () => {
+    const page = await loadPage()
+    await page.clusterStore.put(savedCluster("slow"))
+    await page.go({ type: "cluster", id: "slow" })
+    await page.respond({ type: "replaced" }, { type: "replaced" }, { type: "replaced" })
     expect(page.state().notice?.say).toBe("stalled")
-    expect(await page.clusterStore.find(id)).toBeDefined()
+    await page.respond(booted, opened)
+    expect(page.state()).toMatchObject({ id: "slow", notice: undefined, unopened: new Map() })
+  })
+
+  test("a new cluster is asked for again", async () => {
+    const page = await loadPage()
+    await page.go({ type: "new-cluster", seed: 7, topology: {} })
+    await page.respond({ type: "replaced" })
+    expect(page.sent("boot").slice(1)).toMatchObject([{ seed: 7 }, { seed: 7 }])
+  })
+
+  test.each([
+    ["its replay", [{ ...booted, until: 100 }]],
+    ["its boot", []],
+  ])("the class sheet stays open if a saved cluster hangs in %s", async (_, responses) => {
+    browser.history.replaceState(null, "", "?grade")
+    const page = await loadPage(savedCluster("slow"))
+    await page.respond(...responses, { type: "replaced" })
+    expect(page.state()).toMatchObject({ overlay: "grade", screen: { type: "page" }, notice: undefined })
+    expect(page.sent("open")).toHaveLength(1)
+  })
+
+  test("a cluster below the class sheet restarts when the sheet closes", async () => {
+    const page = await loadPage()
+    await page.saveNow()
+    await page.navigate({ overlay: "grade" })
+    await page.respond({ type: "replaced" })
+    expect([page.state().overlay, page.sent("open")]).toEqual(["grade", []])
+    page.closeOverlay()
+    await pass()
+    expect(page.sent("open")).toHaveLength(1)
+  })
+
+  test("a request that needs no cluster is repeated once", async () => {
+    const page = await loadPage()
+    const listing = page.listFaults()
+    await page.respond({ type: "replaced" })
+    expect(page.sent("scenario/faults")).toHaveLength(2)
+    await page.respond({ type: "replaced" })
+    expect(await listing).toBeUndefined()
   })
 
   test("a file that was being read is abandoned for the previous cluster", async () => {

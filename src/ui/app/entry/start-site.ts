@@ -2,7 +2,7 @@ import { navigation, setRouter } from "../../navigation/navigate.ts"
 import { answerOtherTabs } from "../routes/other-tabs.ts"
 import { routes } from "../routes/routes.ts"
 import { startAutosave } from "../../cluster/saving/autosave.ts"
-import { dismissNotice, showNoticeOnce, shownNotice } from "../../cluster/saving/notices.ts"
+import { showNoticeOnce, withdrawNotice } from "../../cluster/saving/notices.ts"
 import { persistence } from "../../cluster/saving/persistence.ts"
 import { setFollowsCourse } from "../../view-state/settings.ts"
 import { confirmLeaving } from "./confirm-leaving.ts"
@@ -34,5 +34,5 @@ export function startSite(): Promise<unknown> {
 /** The warning waits for a page such as the course home, where it interrupts no work. */
 function warnOfEviction({ type }: Screen): void {
   if (type === "page" && persistence.getState().isEvictable) showNoticeOnce("evictable", "eviction-notice-shown")
-  else if (shownNotice.getState()?.say === "evictable") dismissNotice()
+  else withdrawNotice("evictable")
 }

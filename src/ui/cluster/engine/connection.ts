@@ -563,7 +563,7 @@ function onMessage(response: WorkerResponse): void {
       pendingRequests.abandon()
       return failWorld(response)
     case "replaced":
-      pendingRequests.abandonAll()
+      pendingRequests.moveToNewEngine()
       return loseWorld()
     case "refused":
       if (response.id !== undefined) pendingRequests.refused(response.id)

@@ -93,6 +93,13 @@ interface Replies {
 }
 type Reply = Replies[keyof Replies]
 
+interface PendingRequest {
+  readonly ofWorld: boolean
+  readonly end: (reply: Reply | undefined) => void
+  /** Sends it to a new engine. Undefined if that engine could not answer it, or if it has been repeated. */
+  repeat: (() => void) | undefined
+}
+
 /** Tracks the page's pending requests to the engine by ID, and its running commands. */
 export class PendingRequests {
   #next = 1
@@ -104,7 +111,7 @@ export class PendingRequests {
   readonly #running = new Map<string, OutputListener>()
   /** The running commands that the user has sent input to. */
   readonly #withInput = new Set<string>()
-  readonly #pending = new Map<number, { readonly ofWorld: boolean; readonly end: (reply: Reply | undefined) => void }>()
+  readonly #pending = new Map<number, PendingRequest>()
 
   /** Starts a command and returns its ID. */
   start(engine: EngineHandle, line: string, options: RunOptions, listener: OutputListener): string {
@@ -168,6 +175,7 @@ export class PendingRequests {
       this.#pending.set(id, {
         ofWorld: request.type !== "save" && !needsNoWorld(request.type),
         end: end as (reply: Reply | undefined) => void,
+        repeat: needsNoWorld(request.type) ? () => engine.send(request) : undefined,
       })
       engine.send(request)
     })
@@ -191,12 +199,20 @@ export class PendingRequests {
     this.#abandon(({ ofWorld }) => ofWorld)
   }
 
-  /** Ends all pending requests because the engine was replaced. */
-  abandonAll(): void {
-    this.#abandon(() => true)
+  /**
+   * Repeats the requests that need no world after the engine was replaced, and ends the others. Each is repeated only
+   * once, because it may have caused the hang.
+   */
+  moveToNewEngine(): void {
+    const repeated = [...this.#pending.values()].filter(({ repeat }) => repeat !== undefined)
+    this.#abandon(({ repeat }) => repeat === undefined)
+    for (const pending of repeated) {
+      pending.repeat?.()
+      pending.repeat = undefined
+    }
   }
 
-  #abandon(isLost: (pending: { readonly ofWorld: boolean }) => boolean): void {
+  #abandon(isLost: (pending: PendingRequest) => boolean): void {
     const running = [...this.#running.values()]
     const lost = [...this.#pending].filter(([, pending]) => isLost(pending))
     this.#running.clear()

@@ -7,7 +7,7 @@ import { sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
 import { currentCluster, isRunningCluster } from "../saving/current-cluster.ts"
 import { isSandboxCluster } from "../saving/label.ts"
 import { showNotice } from "../saving/notices.ts"
-import { clusterSettles, createCluster, openSavedCluster } from "./open-cluster.ts"
+import { clusterSettles, createCluster, openSavedCluster, tryToOpen } from "./open-cluster.ts"
 import { saveCluster, savesEnd } from "../saving/save.ts"
 import { previousClusterId } from "../saving/tab-lock.ts"
 
@@ -20,10 +20,14 @@ export async function clustersToContinue(): Promise<readonly SavedCluster[]> {
 }
 
 /** Opens the first of these clusters that is free, or else a new one. Returns those that other tabs have. */
-async function openFirstFree(clusters: readonly SavedCluster[], signal: AbortSignal): Promise<readonly string[]> {
+async function openFirstFree(
+  clusters: readonly SavedCluster[],
+  open: typeof tryToOpen,
+  signal: AbortSignal,
+): Promise<readonly string[]> {
   const taken: string[] = []
   for (const { id } of clusters) {
-    const outcome = await openSavedCluster(id, signal, true)
+    const outcome = await open(id, signal, true)
     if (outcome === "open") return taken
     if (outcome === "in-other-tab") taken.push(id)
   }
@@ -37,14 +41,21 @@ export async function openSandboxCluster(signal: AbortSignal): Promise<void> {
   const { id, activity } = currentCluster.getState()
   const saved = id !== "" && activity === sandboxActivity && isRunningCluster(id) ? await saveCluster() : undefined
   if (saved && isSandboxCluster({ saved, activity })) return
-  const [takeOver] = await openFirstFree((await clustersToContinue()).filter(isSandboxCluster), signal)
+  const [takeOver] = await openFirstFree(
+    (await clustersToContinue()).filter(isSandboxCluster),
+    openSavedCluster,
+    signal,
+  )
   setSelection(undefined)
   if (takeOver !== undefined) showNotice({ say: "sandboxBusy", values: {}, takeOver })
 }
 
-/** A screen that shows no cluster still keeps one running, so that the user can return to it at once. */
+/**
+ * A screen that shows no cluster still keeps one running, so that the user can return to it at once. It passes over
+ * one that hangs the engine.
+ */
 export async function ensureCluster(signal: AbortSignal): Promise<void> {
   const { id, isBeingReplaced } = currentCluster.getState()
   const hasCluster = isBeingReplaced || (id !== "" && world.getState().booted !== undefined)
-  if (!hasCluster && !isEmbedded) await openFirstFree(await clustersToContinue(), signal)
+  if (!hasCluster && !isEmbedded) await openFirstFree(await clustersToContinue(), tryToOpen, signal)
 }

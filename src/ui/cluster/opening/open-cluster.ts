@@ -14,19 +14,18 @@ import { pace } from "../engine/connection.ts"
 import { randomId } from "../../platform/random-id.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { setSelection } from "../../view-state/settings.ts"
-import { clusterStore, markOpened, markUnopened, savedClusters } from "../saving/cluster-list.ts"
+import { clusterStore, markOpened, markUnopened } from "../saving/cluster-list.ts"
 import { activityIn, hasBasicFields, sandboxActivity, type SavedCluster } from "../saving/cluster-store.ts"
 import {
   currentCluster,
   isRunningCluster,
   requestCluster,
   type ClusterIdentity,
-  type OpeningFailure,
   type OpeningOptions,
   type OpeningOutcome,
 } from "../saving/current-cluster.ts"
 import { readLastPosition, resumed, saveShownPosition } from "../saving/last-position.ts"
-import { showNotice } from "../saving/notices.ts"
+import { showNotice, withdrawNotice } from "../saving/notices.ts"
 import { replayNotice } from "./replay-notice.ts"
 import { saveUnlessFailed, savesEnd } from "../saving/save.ts"
 import { acquireLock } from "../saving/tab-lock.ts"
@@ -47,12 +46,13 @@ async function replaceCluster(
   return outcome
 }
 
-/** Starts a new cluster, and returns its ID. Throws if the engine refuses the topology. */
+/** Starts a new cluster, and returns its ID. Asks again if the engine hangs, and throws if it refuses the topology. */
 export async function createCluster(
   { id = randomId(), activity = sandboxActivity, ...boot }: BootOptions & Partial<ClusterIdentity>,
   signal: AbortSignal,
 ): Promise<string> {
   const outcome = await replaceCluster(signal, { id, activity }, (opening) => ({ type: "boot", id: opening, ...boot }))
+  if (outcome.type === "refused" && !outcome.failure) return createCluster({ id, activity, ...boot }, signal)
   if (outcome.type === "refused") throw new Error(outcome.message)
   setSelection(undefined)
   return id
@@ -70,15 +70,22 @@ export const openSource = (
 export const clusterSettles = (signal: AbortSignal): Promise<void> =>
   waitUntil([currentCluster], () => !currentCluster.getState().isBeingReplaced, signal)
 
+/** A cluster that is "unopened" stays in storage, and has a notice. */
+type SavedOutcome = "open" | "missing" | "unopened" | "in-other-tab"
+
+/** Opens a saved cluster as {@link tryToOpen} does, and tries again for as long as the engine hangs. */
+export async function openSavedCluster(id: string, signal: AbortSignal, plays = false): Promise<SavedOutcome> {
+  const outcome = await tryToOpen(id, signal, plays)
+  if (outcome !== "hung") return outcome
+  showNotice({ say: "stalled", values: {} })
+  return openSavedCluster(id, signal, plays)
+}
+
 /**
- * Opens a saved cluster, unless it is running already. One that is "unopened" stays in storage, and has a notice.
- * The first cluster of a page plays if it did before, whatever `plays` says.
+ * Opens a saved cluster, unless it is running already. The first cluster of a page plays if it did before, whatever
+ * `plays` says.
  */
-export async function openSavedCluster(
-  id: string,
-  signal: AbortSignal,
-  plays = false,
-): Promise<"open" | "missing" | "unopened" | "in-other-tab"> {
+export async function tryToOpen(id: string, signal: AbortSignal, plays: boolean): Promise<SavedOutcome | "hung"> {
   await clusterSettles(signal)
   if (isRunningCluster(id)) return "open"
   if (isEmbedded) return "missing"
@@ -92,23 +99,13 @@ export async function openSavedCluster(
     const isFirst = currentCluster.getState().id === ""
     const outcome = await restore(cluster, isFirst ? (readLastPosition(id)?.playing ?? true) : plays, signal)
     if (outcome.type === "booted") return "open"
-    // The engine hung, perhaps on another cluster.
-    if (!outcome.failure) return await openSavedCluster(id, signal, plays)
-    reportUnopened(id, outcome.failure, outcome.message)
+    if (!outcome.failure) return "hung"
+    markUnopened(id, outcome.failure)
+    showNotice({ say: outcome.failure === "newer" ? "needsNewer" : "unopened", values: { message: outcome.message } })
     return "unopened"
   } finally {
     lock?.release()
   }
-}
-
-const failureNotices = { newer: "needsNewer", invalid: "unopened", stalled: "stalled" } as const
-
-export function reportUnopened(id: string, failure: OpeningFailure, message: string): void {
-  // A replay that stalls twice would stall every time.
-  const isRepeated = failure === "stalled" && savedClusters.getState().unopened.has(id)
-  const lasting = isRepeated ? "invalid" : failure
-  markUnopened(id, lasting)
-  showNotice({ say: failureNotices[lasting], values: { message } })
 }
 
 function restore(cluster: SavedCluster, plays: boolean, signal: AbortSignal): Promise<OpeningOutcome> {
@@ -123,6 +120,7 @@ function restore(cluster: SavedCluster, plays: boolean, signal: AbortSignal): Pr
     isStored: true,
     onReplayed(response) {
       markOpened(cluster.id)
+      withdrawNotice("stalled")
       // The user's own cluster gets no notice for a new version alone.
       if (response.differences?.length) showNotice(replayNotice(response))
       if (plays && isRunningCluster(cluster.id)) pace(true, 1)

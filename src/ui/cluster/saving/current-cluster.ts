@@ -44,12 +44,11 @@ export function isRunningCluster(id: string): boolean {
   return current.id === id && !current.isBeingReplaced && booted !== undefined && !failed
 }
 
-/** "stalled" is a replay during which the engine stopped responding. On a slow device, a second try may succeed. */
-export type OpeningFailure = "newer" | "invalid" | "stalled"
+export type OpeningFailure = "newer" | "invalid"
 
 export type OpeningOutcome =
   | { readonly type: "booted" }
-  /** `failure` is undefined if the cluster's data may not be the cause. */
+  /** `failure` is undefined if the engine hung, which says nothing certain about the cluster's data. */
   | { readonly type: "refused"; readonly message: string; readonly failure: OpeningFailure | undefined }
 
 export interface OpeningOptions {
@@ -152,10 +151,8 @@ function onUnopened(response: Refused | Failed): void {
 
 /** The engine that replaces a hung one knows no request. The current cluster keeps its lock, for a restart. */
 function onEngineReplaced(): void {
-  const suspects = [...openings.values()].filter(({ status }) => status !== "failed")
-  const failure = suspects.length === 1 ? "stalled" : undefined
   for (const [id, opening] of openings)
-    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"), failure)
+    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"))
     else opening.status = "failed"
   currentCluster.setState({ isBeingReplaced: false })
 }

@@ -49,6 +49,11 @@ export const showNotice = (notice: Notice): void => shownNotice.setState(notice,
 
 export const dismissNotice = (): void => shownNotice.setState(undefined, true)
 
+/** Dismisses a notice that is no longer true, if it is the one shown. */
+export function withdrawNotice(say: Notice["say"]): void {
+  if (shownNotice.getState()?.say === say) dismissNotice()
+}
+
 /** Shows a notice once in this browser, and never over another. `key` remembers that. */
 export function showNoticeOnce(say: Notice["say"], key: string): void {
   if (shownNotice.getState() || storage.getItem(key) !== null) return
@@ -59,7 +64,6 @@ export function showNoticeOnce(say: Notice["say"], key: string): void {
 const lossWarnings: ReadonlySet<Notice["say"] | undefined> = new Set([
   "needsNewer",
   "unopened",
-  "stalled",
   "evictable",
   "full",
   "memory",

@@ -34,7 +34,7 @@ beforeAll(() => {
 async function outcomeOf(line: string): Promise<string> {
   const { kernel, topology } = cluster
   const terminal = terminalAt(undefined, kernel.hosts, topology) as ActorId
-  const options = { kernel, terminal, laterInputs: [], shell: undefined, reportProgress: undefined }
+  const options = { kernel, terminal, laterInputs: [], shell: undefined }
   const command = new CopiedCommand(options, { type: "terminal/line", run: "tried", line })
   await command.runTo(plus(kernel.now, seconds(30)), async () => {})
   if (command.hasWritten) return "writes"

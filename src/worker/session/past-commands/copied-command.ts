@@ -14,7 +14,6 @@ import { WriteWatch } from "../../observers/writes/write-watch.ts"
 export type EnteredLine = Extract<TerminalInput, { readonly type: "terminal/line" }>
 
 export interface CopyOptions {
-  readonly reportProgress: (() => void) | undefined
   readonly kernel: Kernel
   /** The recorded inputs that the cluster has yet to receive. */
   readonly laterInputs: readonly Input[]
@@ -64,17 +63,15 @@ export class CopiedCommand {
   readonly #watch: WriteWatch
   readonly #run: string
   readonly #earlierListings: ReadonlySet<TimedListing>
-  readonly #reportProgress: CopyOptions["reportProgress"]
   #laterInputs: readonly Input[]
   #outputs: TerminalOutput[] = []
 
-  constructor({ kernel, laterInputs, terminal, shell, reportProgress }: CopyOptions, line: EnteredLine) {
+  constructor({ kernel, laterInputs, terminal, shell }: CopyOptions, line: EnteredLine) {
     this.#copy = ClusterCopy.of(kernel, { eventsPerSlice })
     this.#watch = new WriteWatch(this.#copy.kernel)
     this.#copy.kernel.observer = this.#watch
     this.#laterInputs = laterInputs
     this.#run = line.run
-    this.#reportProgress = reportProgress
     this.#earlierListings = new Set(listingsIn(kernel).flat())
     this.terminal = terminal
     this.startedAt = kernel.now
@@ -137,10 +134,7 @@ export class CopiedCommand {
       this.#laterInputs = this.#laterInputs.slice(due.length)
       for (const { at, number, to, body } of due) kernel.input(Math.max(at, kernel.now + 1) as Micros, number, to, body)
       // A goal's test can make even a microsecond take many slices.
-      for (const _ of this.#copy.wait({ until: stop })) {
-        this.#reportProgress?.()
-        await turn()
-      }
+      for (const _ of this.#copy.wait({ until: stop })) await turn()
       const outputs = this.#copy.command(this.#run)?.outputs.splice(0) ?? []
       // What a write prints is shown when the command is repeated in the cluster itself, if it may be.
       if (this.hasWritten) return
@@ -167,7 +161,7 @@ export class CopiedCommand {
   #openShell(shell: Shell | undefined): void {
     const { kernel } = this.#copy
     this.#copy.enter(this.terminal, { type: "terminal/line", run: shellName, line: "", shell: shellName })
-    for (const _ of this.#copy.wait({ until: plus(kernel.now, shellStartTime) })) this.#reportProgress?.()
+    Array.from(this.#copy.wait({ until: plus(kernel.now, shellStartTime) }))
     const actor = terminalActorOf(kernel, this.terminal)
     const own = actor && kernel.ownActor(kernel.ownHost(hostOf(this.terminal)), slotOf(actor.id))
     if (own && shell) (own.state as TerminalState).shells.set(shellName, shell)

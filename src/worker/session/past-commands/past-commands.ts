@@ -103,7 +103,7 @@ export class PastCommands {
   }
 
   async #start(request: RequestOf<"run">): Promise<void> {
-    const { env, history, topology, outbox, soon } = this.#state
+    const { history, topology, outbox, soon } = this.#state
     const { kernel } = history.local
     const terminal = terminalAt(request.host, kernel.hosts, topology)
     const line = inputOfRequest(request)
@@ -112,7 +112,7 @@ export class PastCommands {
     const name = request.shell ?? ""
     const shell = this.#shells.get(name)?.current ?? terminalStateOf(kernel, terminal)?.shells.get(name)
     const laterInputs = history.branch.inputs.filter(({ at }) => at > kernel.now)
-    const command = startInCopy({ kernel, laterInputs, terminal, shell, reportProgress: env.reportProgress }, line)
+    const command = startInCopy({ kernel, laterInputs, terminal, shell }, line)
     const running = { request, command }
     outbox.expect(request.run, terminal, kernel.now)
     this.#unrecorded.add(request.run)

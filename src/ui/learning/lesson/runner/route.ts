@@ -65,7 +65,7 @@ export async function routeLesson(
   const outcome = isBegun && cluster !== "" && !isLost() ? await openSavedCluster(cluster, signal) : "missing"
   signal.throwIfAborted()
   if (outcome === "in-other-tab") return inOtherTab(cluster)
-  // A newer version or a second try can still continue in that cluster.
+  // A newer version can still continue in that cluster.
   if (outcome === "unopened" && !isLost()) {
     const notice = shownNotice.getState()
     if (notice) showNotice({ ...notice, restart: id })
