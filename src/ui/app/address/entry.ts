@@ -33,7 +33,8 @@ export function entryOf({ screen, overlay }: NavigationState): Entry | undefined
       return pageEntry(screen.page)
     case "sandbox":
       return {
-        query: "",
+        // Only a student's copy has no ID. It is not stored, so its address is that of the board that opened it.
+        query: clusterOn(screen) === "" ? pageQuery({ name: "class" }) : "",
         title: titleOn(screen) ?? translateMessage("course>sandbox"),
         state: { sandbox: "cluster" in screen ? screen.cluster : "" },
       }

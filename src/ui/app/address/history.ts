@@ -46,7 +46,7 @@ export function startHistory(): Promise<unknown> {
   library.subscribe(scheduleWrite)
   world.subscribe(({ scenarioRun }, before) => scenarioRun !== before.scenarioRun && scheduleWrite())
   // Browsers also fire this when the user changes only the fragment.
-  addEventListener("popstate", () => void openAddress(addressedDestination()))
+  addEventListener("popstate", () => void reopenAddress())
 
   const extraTime = new URLSearchParams(location.search).get(extraTimeParameter)
   if (extraTime !== null) {
@@ -64,6 +64,9 @@ export function startHistory(): Promise<unknown> {
   if (destination.type !== "default") return openAddress(destination)
   return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
 }
+
+/** Opens what a reload would. */
+export const reopenAddress = (): Promise<boolean> => openAddress(addressedDestination())
 
 /** Opens the course home with an error, so that nothing starts with less time than the instructor meant to give. */
 function refuseExtraTime(value: string): Promise<boolean> {

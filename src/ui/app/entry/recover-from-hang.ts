@@ -1,11 +1,12 @@
 import { waitUntil } from "../../platform/wait-until.ts"
 import { onResponse } from "../../cluster/engine/connection.ts"
 import { world } from "../../cluster/engine/world.ts"
-import { currentScreen, isNavigating, navigate, navigation } from "../../navigation/navigate.ts"
-import { hidesCluster, lessonOn } from "../../navigation/screen.ts"
+import { isNavigating, navigation } from "../../navigation/navigate.ts"
+import { hidesCluster } from "../../navigation/screen.ts"
 import { clusterStore } from "../../cluster/saving/cluster-list.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { restartFromSave } from "../../cluster/opening/restart.ts"
+import { reopenAddress } from "../address/history.ts"
 
 /** After a hung engine was replaced, restarts the cluster from its last save once the page shows it. */
 export function recoverFromHangs(): void {
@@ -24,7 +25,6 @@ async function recover(): Promise<void> {
   if (world.getState().booted || currentCluster.getState().isBeingReplaced) return
   if (!showsCluster()) return recover()
   if (cluster) return restartFromSave(cluster.saved)
-  // The cluster hung before its first save.
-  const lesson = lessonOn(currentScreen())
-  await navigate(lesson ? { type: "lesson", id: lesson.id } : { type: "sandbox" })
+  // The cluster has no save to restart from.
+  await reopenAddress()
 }

@@ -582,6 +582,15 @@ test("a link that was requested with other choices is not shown", async () => {
   expect(page.sharing.getState().shared?.link).toBe("later")
 })
 
+test("a reload of a student's cluster, which is not stored, opens the board", async () => {
+  const page = await loadPage()
+  await page.go({ type: "recording", id: "", source: { type: "file", text: "{}" }, title: "Ada" })
+  await page.respond(booted, opened)
+  expect(page.state().screen).toMatchObject({ type: "sandbox", cluster: "" })
+  browser.unloadPage()
+  expect((await loadPage()).state().screen).toMatchObject({ type: "page", page: { name: "class" } })
+})
+
 describe("after a hang", () => {
   test("the cluster resumes from its last save; also if its replay hangs again and again", async () => {
     const page = await loadPage()
