@@ -55,6 +55,13 @@ export const currentScreen = (): Screen => navigation.getState().screen
 
 export const useScreen = <T>(select: (screen: Screen) => T): T => useStore(navigation, ({ screen }) => select(screen))
 
+/** Whether a visit that names nothing has yet to find out what it opens. */
+export const isChoosingFirstScreen = ({ screen, pending }: NavigationState): boolean =>
+  screen === navigation.getInitialState().screen &&
+  pending !== undefined &&
+  "type" in pending.request &&
+  pending.request.type === "default"
+
 export function isNavigating(): boolean {
   const { pending, undecided } = navigation.getState()
   return pending !== undefined || undecided > 0

@@ -1,10 +1,11 @@
 import { type ReactNode, createElement } from "react"
+import { useStore } from "zustand"
 import { Refusal } from "./failure.tsx"
 import { DropZone } from "../saved-work/drop-zone.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
 import { Tips } from "../../widgets/tips.tsx"
 import { pages } from "../address/pages.ts"
-import { useScreen } from "../../navigation/navigate.ts"
+import { isChoosingFirstScreen, navigation, useScreen } from "../../navigation/navigate.ts"
 import { pageOn } from "../../navigation/screen.ts"
 import { OtherTab } from "./other-tab.tsx"
 import { PageHeader } from "./page-header.tsx"
@@ -12,6 +13,7 @@ import { PageHeader } from "./page-header.tsx"
 /** Shows the open page of the site, or else the cluster (`children`). */
 export function PageGate({ children }: { readonly children: ReactNode }): ReactNode {
   const screen = useScreen((shown) => shown)
+  if (useStore(navigation, isChoosingFirstScreen)) return <PageHeader current={undefined} />
   if (screen.type !== "page" && screen.type !== "other-tab") return children
   return (
     <div className="flex h-full flex-col">
