@@ -391,13 +391,21 @@ test.each([
   ["an exported text", `${manifest}  resourceVersion: "1"`, "", "default ready", [true, true]],
   ["a Pod that does not start", manifest, "", "default starting", [false, true]],
   ["a system Pod that does not start", manifest, "", "kube-system starting", [false, false]],
+  ["a Pod on a node that was lost earlier", manifest, "", "default unknown", [false, false]],
+  ["a Pod that is replaced after a crash", manifest, "", "default starting host/crash", [false, false]],
   ["an ordinary error", manifest, "unknown field", "default completed", [false, false]],
 ])("the editor offers the test for %s: at once, and after 5 s", async (_, text, stderr, pod, offers) => {
-  const [namespace, look] = pod.split(" ")
-  world.setState({ pods: new Map([["a", { namespace, look }]]) as never })
+  const [namespace, look, say] = pod.split(" ")
+  const actions = [{ about: { line: "kubectl apply -f -" } }, ...(say ? [{ say, about: {} }] : [])]
+  const marks = actions.map((action) => ({ ...action, tone: "learner", at: 0 }))
+  world.setState({ pods: new Map([["a", { namespace, look }]]), marks } as never)
   const store = createDraft(text)
   store.setState({
-    applied: { text, isListed: false, finished: { line: "", stdout: "", stderr, documents: [], exit: 0 } },
+    applied: {
+      text,
+      isListed: false,
+      finished: { line: "kubectl apply -f -", stdout: "", stderr, documents: [], exit: 0 },
+    },
   })
   render(
     <DraftContext value={store}>
