@@ -31,6 +31,8 @@ export const lesson = {
     done: "Task completed",
     unaided: "Task completed without help",
     doneFor: "Task done for you",
+    already: "Task already done",
+    alreadyHint: "An earlier change completed it, so the text above may not match your cluster.",
   },
   ending: {
     completed: "Lesson completed",

@@ -36,6 +36,8 @@ export interface LessonState {
     | { readonly step: number; readonly from: Micros; readonly state: "running" | "stopped" | "missed" }
     | undefined
   readonly doing: Doing | undefined
+  /** The steps of the open lesson whose goals were met before the learner came to them. */
+  readonly alreadyDone: readonly number[]
   /** The number of the step that a link has asked for, until it has been shown. */
   readonly requestedStep: number | undefined
 }
@@ -47,6 +49,7 @@ export const lessonStore = createStore<LessonState>()(() => ({
   hasUnseenGoal: false,
   watched: undefined,
   doing: undefined,
+  alreadyDone: [],
   requestedStep: undefined,
 }))
 
@@ -61,6 +64,13 @@ export const setUnseenGoal = (hasUnseenGoal: boolean): void => lessonStore.setSt
 export const setWatched = (watched: LessonState["watched"]): void => lessonStore.setState({ watched })
 
 export const setDoing = (doing: Doing | undefined): void => lessonStore.setState({ doing })
+
+export const setAlreadyDone = (step: number, isAlreadyDone: boolean): void =>
+  lessonStore.setState(({ alreadyDone }) => ({
+    alreadyDone: [...alreadyDone.filter((each) => each !== step), ...(isAlreadyDone ? [step] : [])],
+  }))
+
+export const forgetAlreadyDone = (): void => lessonStore.setState({ alreadyDone: [] })
 
 export const clearRequestedStep = (): void => lessonStore.setState({ requestedStep: undefined })
 

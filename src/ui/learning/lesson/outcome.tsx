@@ -5,6 +5,7 @@ import { isStepDoneFor } from "../../../teaching/lessons/done-for.ts"
 import { isUnaided } from "../../../teaching/lessons/unaided.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { useText } from "../../widgets/text.ts"
+import { useLessonStore } from "./lesson-store.ts"
 
 interface Props {
   readonly lesson: Lesson
@@ -14,11 +15,13 @@ interface Props {
 export function Success({ lesson, record, tasks }: Props & { readonly tasks: readonly number[] }): ReactNode {
   const t = useText()
   const ownWork = tasks.every((task) => isUnaided(lesson, record, task)) ? "unaided" : "done"
-  const outcome = tasks.some((task) => isStepDoneFor(record, task)) ? "doneFor" : ownWork
+  const isAlreadyDone = useLessonStore(({ alreadyDone }) => tasks.some((task) => alreadyDone.includes(task)))
+  const outcome = tasks.some((task) => isStepDoneFor(record, task)) ? "doneFor" : isAlreadyDone ? "already" : ownWork
   return (
-    <output className="appear flex items-center gap-2 font-semibold text-ready" data-testid="outcome">
+    <output className="appear flex flex-wrap items-center gap-x-2 font-semibold text-ready" data-testid="outcome">
       <CircleCheck size={18} aria-hidden="true" />
       {t(`lesson>outcome>${outcome}`)}
+      {outcome === "already" && <span className="w-full font-normal text-text">{t("lesson>outcome>alreadyHint")}</span>}
     </output>
   )
 }

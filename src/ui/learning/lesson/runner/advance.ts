@@ -21,9 +21,18 @@ import { addRecaps, setLessonRecord, type LessonRecord } from "../../course/prog
 import { evaluate, pace, seek, sendToScenario, until } from "../../../cluster/engine/connection.ts"
 import { inHistory, world, type World } from "../../../cluster/engine/world.ts"
 import { emitHostEvent } from "../../../platform/host-events.ts"
-import { setUnseenGoal, setWelcome, setContinuedTo } from "../lesson-store.ts"
+import { setAlreadyDone, setUnseenGoal, setWelcome, setContinuedTo } from "../lesson-store.ts"
 import { settings } from "../../../view-state/settings.ts"
-import { checkpointNow, currentStep, heldMarks, isHere, lessonRecordOf, heldSteps, isAtOutcome } from "./position.ts"
+import {
+  checkpointNow,
+  currentStep,
+  heldMarks,
+  isHere,
+  lessonRecordOf,
+  heldSteps,
+  isAtOutcome,
+  wasMetBeforeOpening,
+} from "./position.ts"
 import type { Lesson } from "../../../../teaching/lessons/contract.ts"
 import { millis } from "../../../../core/base/time.ts"
 import { goalWaitSpeed } from "../../../cluster/engine/goal-wait.ts"
@@ -106,6 +115,7 @@ export function checkGoal(lesson: Lesson, before: Pick<World, "scenarioRun">): v
     const doneFor = groupAt(lesson, step).some((index) => isStepDoneFor(lessonRecordOf(lesson), index))
     for (const goal of goals)
       emitHostEvent({ type: "check", lesson: lesson.id, goal, passed: true, ...(doneFor && { doneFor }) })
+    setAlreadyDone(step, !isAttack && wasMetBeforeOpening(lesson, goals))
     setUnseenGoal(sheetOf(settings.getState()) !== "lesson")
     if (isAttack || now.speed === goalWaitSpeed) pace(true, 1)
     void advance(lesson, finishStep(lesson, lessonRecordOf(lesson).walk, step, "done"))

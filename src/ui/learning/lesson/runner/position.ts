@@ -1,4 +1,5 @@
 // Where the learner is in a lesson.
+import { seconds } from "../../../../core/base/time.ts"
 import { waiting } from "../../../../teaching/lessons/lesson-state.ts"
 import { startMarks } from "../../../../teaching/lessons/runs.ts"
 import { notStarted, progressStore, type LessonRecord } from "../../course/progress.ts"
@@ -54,4 +55,21 @@ export const isHere = (lesson: Lesson): boolean => isRunningCluster(lessonRecord
 export function hasWorkedInStep(lesson: Lesson, { lines } = world.getState()): boolean {
   const { at: openedAt = 0 } = lessonRecordOf(lesson).checkpoint ?? {}
   return lines.some(({ at, tone, say }) => at >= openedAt && tone === "learner" && !/^(play|browser)\//.test(say))
+}
+
+/** A goal is first evaluated a moment after its step has opened. */
+const firstEvaluationMax = seconds(1)
+
+/**
+ * Whether the goals of the open task, which have passed, needed nothing from it. One with a time limit is a test of
+ * what happens during the task, even if its condition holds from the start.
+ */
+export function wasMetBeforeOpening(lesson: Lesson, goals: readonly string[]): boolean {
+  if (isAtOutcome(lesson)) return true
+  const { at: openedAt = 0 } = lessonRecordOf(lesson).checkpoint ?? {}
+  const heldFromStart = (world.getState().scenarioRun?.goals ?? []).filter(
+    ({ name, within, holdsSince = Infinity }) =>
+      goals.includes(name) && within === undefined && holdsSince <= openedAt + firstEvaluationMax,
+  )
+  return heldFromStart.length === goals.length && !hasWorkedInStep(lesson)
 }

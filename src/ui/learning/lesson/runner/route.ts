@@ -23,7 +23,7 @@ import { showNotice, shownNotice } from "../../../cluster/saving/notices.ts"
 import { openSavedCluster } from "../../../cluster/opening/open-cluster.ts"
 import { startScenario, type StartOptions } from "../../../cluster/opening/start-scenario.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
-import { setWatched, setContinuedTo, stopDoing } from "../lesson-store.ts"
+import { forgetAlreadyDone, setWatched, setContinuedTo, stopDoing } from "../lesson-store.ts"
 import { packageHost } from "../../../platform/package-host.ts"
 import { advance, resendAnswers } from "./advance.ts"
 import { followCluster } from "./follow-cluster.ts"
@@ -44,6 +44,7 @@ export async function routeLesson(
   clearError()
   setWatched(undefined)
   stopDoing()
+  forgetAlreadyDone()
   const loaded = await load(id)
   if (!loaded) return redirect(courseHome)
   const latest = loaded.lesson

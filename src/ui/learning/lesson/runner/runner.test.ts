@@ -26,6 +26,7 @@ import { routes } from "../../../app/routes/routes.ts"
 import { currentCluster } from "../../../cluster/saving/current-cluster.ts"
 import { setPreference } from "../../../view-state/settings.ts"
 import { finishStep } from "../../../../teaching/lessons/lesson-state.ts"
+import { lessonStore } from "../lesson-store.ts"
 import { advance, continueTo } from "./advance.ts"
 
 const firstLessons = Object.entries(readArchive("lessons")[0]!.content).flatMap(([id, files]) =>
@@ -164,6 +165,24 @@ test("a goal is evaluated whichever pane is open, and failing it pauses the simu
   expect(requests).toEqual([{ type: "pace", playing: false, speed: 1 }])
   world.setState({ scenarioRun: runWith("replaced", "passed") })
   expect(progressStore.getState().journeys["first-minutes"]?.walk.past).toEqual({ 2: "done" })
+})
+
+test.each([
+  ["held when its task opened", { holdsSince: minutes(1) }, [], [2]],
+  ["began to hold later", { holdsSince: minutes(2) }, [], []],
+  ["had to hold through a time limit", { holdsSince: minutes(1), within: minutes(1) }, [], []],
+  [
+    "passed its test after a change",
+    { holdsSince: minutes(1) },
+    [{ say: "terminal/line", tone: "learner", at: minutes(2), about: {} }],
+    [],
+  ],
+])("whether a goal that %s was already done", async (_, fields, lines, alreadyDone) => {
+  await open()
+  setLessonRecord("first-minutes", { checkpoint: { at: minutes(1), branch: 1 } })
+  const goals = [{ name: "replaced", state: "passed", ...fields }]
+  world.setState({ lines, scenarioRun: { goals, marks: [] } } as never)
+  expect(lessonStore.getState().alreadyDone).toEqual(alreadyDone)
 })
 
 test("something to watch is set off only when the learner starts it", async () => {
