@@ -95,7 +95,7 @@ export class Engine {
       this.goals = response.scenarioRun?.goals ?? this.goals
     } else if (type === "failed" || type === "refused") {
       this.#failure = new Error(type === "failed" ? response.message : `refused: ${JSON.stringify(response.why)}`)
-      this.#pending.abandonAll()
+      this.#pending.abandon()
     } else if (
       type === "output" ||
       type === "checked" ||

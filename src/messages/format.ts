@@ -75,7 +75,8 @@ export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
 } {
   const t = translateMessage as (key: string, values?: TOptions) => string
   const values = Object.fromEntries(Object.entries(about).map(([name, value]) => [name, toTimeOfDay(value)]))
-  const who = i18next.exists(`noticed>${say}`, values) ? t(`noticed>${say}`, values) : ""
+  const whoKey = about["actor"] === "lesson" ? "noticed>lesson" : `noticed>${say}`
+  const who = i18next.exists(whoKey, values) ? t(whoKey, values) : ""
   return {
     who,
     what: i18next.exists(`line>${say}`, values) ? t(`line>${say}`, values) : [say, ...Object.values(values)].join(" "),

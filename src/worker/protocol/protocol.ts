@@ -130,7 +130,7 @@ export type WorkerRequest =
   /** Runs at full speed until an interesting event, or until the end of an idle period. */
   | { readonly type: "skip"; readonly to: "interesting" | "busy" }
   /** Performs an action. With `follow`, its effects are shown in slow motion, message by message. */
-  | { readonly type: "act"; readonly action: Action; readonly follow?: boolean }
+  | { readonly type: "act"; readonly action: Action; readonly follow?: boolean; readonly isByLesson?: true }
   /** Starts or stops following the effects of the learner's last action. */
   | { readonly type: "follow"; readonly on: boolean }
   | CoachRequest
@@ -195,6 +195,8 @@ export type TerminalRequest =
       readonly shell?: string
       readonly host?: string
       readonly follow: boolean
+      /** Whether "Do this step for me" runs it, and not the learner. */
+      readonly isByLesson?: true
     }
   /** Standard input for a running command, including the newline. */
   | { readonly type: "type"; readonly run: string; readonly text: string }

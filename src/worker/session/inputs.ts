@@ -52,7 +52,8 @@ export async function submit(
   request: WorkerRequest,
 ): Promise<void> {
   if ("refused" in requested) return state.refuse({ why: requested.refused, ...nextStepFor(request) }, request)
-  const input = state.observed.input(requested.to, requested.body)
+  const author = "isByLesson" in request && { isByLesson: true }
+  const input = state.observed.input(requested.to, { ...requested.body, ...author })
   const { at, body } = input
   state.exam ??= findExam([input])
   state.textSize += sizeOfInput({ body })

@@ -13,7 +13,12 @@ import { onlyReads } from "../../../core/base/reading-commands.ts"
 const preparation = /^(?:(?:cd|export) [^;&|]*|\w+=[^\s(]*)$/
 
 /** The event log line for a learner's input. `nameOf` maps a host ID to its name. */
-export function lineOfInput({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
+export function lineOfInput(input: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
+  const line = lineOfAction(input, nameOf)
+  return "isByLesson" in input.body ? { ...line, about: { ...line.about, actor: "lesson" } } : line
+}
+
+function lineOfAction({ to, body }: Pick<Input, "to" | "body">, nameOf: (host: HostId) => string): Message {
   const { type } = body
   if (type === "terminal/line") return lineOfRun(body.line)
   if (type === "http/request") return lineOfRequest(body.request)

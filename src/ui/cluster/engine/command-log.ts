@@ -1,7 +1,7 @@
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 import { follow, run } from "./connection.ts"
-import type { CommandResult } from "./pending-requests.ts"
+import type { Author, CommandResult } from "./pending-requests.ts"
 import { world, worldOpens } from "./world.ts"
 
 /** A kubectl command that ran on the laptop, and its result. */
@@ -28,6 +28,11 @@ let usesSlowMotion = true
 
 export const allowSlowMotion = (isAllowed: boolean): void => void (usesSlowMotion = isAllowed)
 
+interface LineOptions extends Author {
+  readonly hasToast?: boolean
+  readonly isFollowed?: boolean
+}
+
 /**
  * Runs a command on the simulated laptop, shows its effects in slow motion and logs its output. Undefined if the
  * cluster is closed first.
@@ -35,7 +40,7 @@ export const allowSlowMotion = (isAllowed: boolean): void => void (usesSlowMotio
 export async function runLine(
   line: string,
   stdin?: string,
-  { hasToast = true, isFollowed = true } = {},
+  { hasToast = true, isFollowed = true, ...author }: LineOptions = {},
 ): Promise<CommandResult | undefined> {
   const id = ++count
   const stdinLines = stdin === undefined ? 0 : stdin.replace(/\n$/, "").split("\n").length
@@ -43,7 +48,7 @@ export async function runLine(
     commands: [...commands, { id, line, stdinLines, hasToast, finished: undefined }].slice(-commandsMax),
   }))
   if (!world.getState().booted) await worldOpens()
-  const finished = await run(line, stdin, { follow: usesSlowMotion && isFollowed })
+  const finished = await run(line, stdin, { follow: usesSlowMotion && isFollowed, ...author })
   // A command that was refused has no effects to watch.
   if (finished?.exit && finished.stdout === "") follow(false)
   log.setState(({ commands }) => ({

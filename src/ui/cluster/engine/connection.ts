@@ -51,7 +51,13 @@ import { FrameScheduler, isBooting } from "./frame-scheduler.ts"
 import { ModelClock } from "./model-clock.ts"
 import { shownHops } from "../../view-state/packet-categories.ts"
 import { PendingPlayback } from "./pending-playback.ts"
-import { PendingRequests, type CommandResult, type OutputListener, type RunOptions } from "./pending-requests.ts"
+import {
+  PendingRequests,
+  type CommandResult,
+  type OutputListener,
+  type Author,
+  type RunOptions,
+} from "./pending-requests.ts"
 import { Traffic } from "./traffic.ts"
 import {
   onlyTimePassed,
@@ -337,8 +343,8 @@ export const skip = (to: "interesting" | "busy"): void => handle?.send({ type: "
  * Performs an action and follows its effects, which shows each resulting message in slow motion. A `traffic/` action is
  * not followed, because its requests repeat for as long as it runs, and neither is the loading of a page.
  */
-export const act = (action: Action): void =>
-  handle?.send({ type: "act", action, follow: !/^(traffic|browser)\//.test(action.type) })
+export const act = (action: Action, author: Author = {}): void =>
+  handle?.send({ type: "act", action, follow: !/^(traffic|browser)\//.test(action.type), ...author })
 
 /** Starts or stops following the last action hop by hop. */
 export const follow = (on: boolean): void => handle?.send({ type: "follow", on })

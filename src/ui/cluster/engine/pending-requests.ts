@@ -53,6 +53,9 @@ export type OutputListener = (output: TerminalOutput | undefined) => void
 /** Options for running a command. `shell` and `host` name the session and the machine, by default the laptop. */
 export type RunOptions = Omit<Extract<WorkerRequest, { type: "run" }>, "type" | "run" | "line">
 
+/** Who an input is attributed to. It is empty for the user. */
+export type Author = Pick<RunOptions, "isByLesson">
+
 /** The most characters retained per output stream. */
 const outputMax = 1_000_000
 

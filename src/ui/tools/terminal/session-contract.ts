@@ -1,3 +1,4 @@
+import type { Author } from "../../cluster/engine/pending-requests.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Candidate, TerminalOutput, EditorChoice } from "../../../worker/protocol/protocol.ts"
 import type { BranchView } from "../../../worker/protocol/time.ts"
@@ -18,7 +19,7 @@ export interface SessionEnvironment {
    * Starts a command and returns its ID. The listener receives its output, or undefined if the world closes before the
    * command ends.
    */
-  run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void): string
+  run(line: string, shell: string, listener: (output: TerminalOutput | undefined) => void, author: Author): string
   interrupt(run: string): void
   /** Interrupts a command from before a reload. The listener receives only its end. */
   hangUp(run: string, listener: (output: TerminalOutput | undefined) => void): void

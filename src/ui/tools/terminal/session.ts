@@ -1,3 +1,4 @@
+import type { Author } from "../../cluster/engine/pending-requests.ts"
 import { createStore, type StoreApi } from "zustand/vanilla"
 import { unreachable } from "../../../core/base/assert.ts"
 import { micros, type Micros } from "../../../core/base/time.ts"
@@ -88,6 +89,8 @@ export class Session {
   #wasInPast = false
   /** Whether this branch has transcript entries after the current time. */
   #hasFutureEntries = false
+  /** Who enters the line, while `enter` runs. */
+  #author: Author = {}
   /** Pasted lines that have not been entered yet. */
   #waiting: string[] = []
   /** An Enter that came before the cluster accepted commands, and the keys after it. */
@@ -275,10 +278,12 @@ export class Session {
   }
 
   /** Runs a line as if it had been typed and entered. Does nothing while a command runs. */
-  enter(text: string): void {
+  enter(text: string, author: Author = {}): void {
     if (this.#mode.type !== "ready") return
     this.write(text, text.length)
+    this.#author = author
     this.#handleKey({ type: "press", name: "enter" })
+    this.#author = {}
   }
 
   /** Pastes lines and presses Enter. With `interrupts`, Ctrl-C comes first, and the lines wait for the prompt. */
@@ -528,7 +533,7 @@ export class Session {
     if (!this.#wasInPast) this.#leftRunning = undefined
     this.#latestLine = { id: this.#shown.at(-1) ?? 0, isInCopy: false }
     for (const [origin] of line.matchAll(/https?:\/\/[\w.:-]+/g)) this.#typedHosts.add(parseUrl(origin)?.host ?? "")
-    const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output))
+    const run = this.#env.run(line, this.#shell, (output) => this.#onOutput(run, line, output), this.#author)
     this.#uninterrupted.add(run)
     this.status.setState({ mode: { type: "running", run, line } })
   }

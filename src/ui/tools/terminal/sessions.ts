@@ -80,13 +80,13 @@ const trackerOf = (id: string, host: string | undefined): CommandTracker =>
 
 const environmentOf = (id: string, host: string | undefined, tracker: CommandTracker): SessionEnvironment => ({
   acceptsCommands,
-  run(line, shell, listener) {
+  run(line, shell, listener, author) {
     tracker.run(line, shell)
     const observer = nextObservers.get(id)
     nextObservers.delete(id)
     return startLine(
       line,
-      { shell, ...(host === undefined ? {} : { host }), follow: settings.getState().followLines },
+      { shell, ...(host === undefined ? {} : { host }), follow: settings.getState().followLines, ...author },
       (output) => {
         tracker.output(output)
         listener(output)

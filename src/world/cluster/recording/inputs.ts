@@ -106,9 +106,10 @@ export function readInput(fields: FieldReader, tracker: InputTracker, before: In
   const at = fields.integer("at", before?.at ?? 1, durationMax) as Micros
   const number = fields.integer("number", (before?.number ?? 0) + 1, (before?.number ?? 0) + 1)
   const to = tracker.recipientOf(fields)
-  const checked = readBody(fields, tracker, to)
   // The history hash depends on the order of a body's fields, so keep the order in which they were recorded.
   const recorded = fields.get("body") ?? null
+  const author = isObject(recorded) && recorded["isByLesson"] === true && { isByLesson: true }
+  const checked = { ...readBody(fields, tracker, to), ...author }
   const body = equalJson(recorded, checked as unknown as Json) ? (recorded as unknown as Body) : checked
   const after = fields.optional("after", milestonesShape)
   return { at, number, to, body, ...(after && { after }) }
@@ -119,7 +120,7 @@ function readBody(outer: FieldReader, tracker: InputTracker, to: ActorId): Body 
   const path = outer.pathOf("body")
   const known = bodyFields(value)
   if (!known) throw new RecordingError(`${path}.type: is not a known input type`)
-  const fields = new FieldReader(path, value, ["type", ...known])
+  const fields = new FieldReader(path, value, ["type", "isByLesson", ...known])
   const type = fields.text("type", 40)
   const requireTarget = (isValid: boolean): void => {
     if (!isValid) throw new RecordingError(`${outer.pathOf("to")}: is not a valid target for ${type}`)

@@ -131,6 +131,10 @@ describe("doing a step", () => {
     expect(lessonRecordOf(lesson)).toMatchObject({ hints: { a: 1 }, doneFor: { "check:a": 1 } })
     await vi.advanceTimersByTimeAsync(200)
     expect([state(), log]).toEqual([undefined, ["make a", "speed 4", "speed 1"]])
+    sessionOf(terminalTabs.getState().tabs[0]!).enter("ls")
+    const authors = engine.requests.flatMap((request) => (request.type === "run" ? [request.isByLesson] : []))
+    expect(authors).toEqual([true, undefined])
+    await vi.advanceTimersByTimeAsync(200)
   })
 
   test("speeds up a long wait, and fails if the goal has not passed after seven minutes", async () => {

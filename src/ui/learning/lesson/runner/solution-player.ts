@@ -5,6 +5,7 @@ import { targetOf } from "../../../../teaching/lessons/code-blocks.ts"
 import type { EditedObject, Lesson } from "../../../../teaching/lessons/contract.ts"
 import { runLine } from "../../../cluster/engine/command-log.ts"
 import { act, askObjectEdit, follow, isSetToPlay, pace } from "../../../cluster/engine/connection.ts"
+import type { Author } from "../../../cluster/engine/pending-requests.ts"
 import { openShell, selectShell, terminalTabs, type TerminalTab } from "../../../cluster/engine/terminal-tabs.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { waitUntil, type Subscribable } from "../../../platform/wait-until.ts"
@@ -32,6 +33,8 @@ const commandTimeout = minutes(7)
 const textMillis = 3_000
 const commandMillis = 1_200
 
+const byLesson: Author = { isByLesson: true }
+
 export class SolutionPlayer {
   readonly #lesson: Lesson
   readonly #isOpen: () => boolean
@@ -49,7 +52,7 @@ export class SolutionPlayer {
     leaveDraft()
     if (menuItem) {
       showSheet("diagram")
-      act(menuItem)
+      act(menuItem, byLesson)
       follow(false)
     }
     for (const [index, command] of commands.entries()) {
@@ -110,7 +113,7 @@ export class SolutionPlayer {
       if (session.status.getState().text === line) session.write("", 0)
       throw error
     }
-    session.enter(line)
+    session.enter(line, byLesson)
     const isEditing = (): boolean => session.status.getState().mode.type === "editing"
     await this.waitFor(() => hasEnded() || isEditing(), commandTimeout, session.status)
     if (hasEnded()) return
@@ -120,7 +123,7 @@ export class SolutionPlayer {
 
   async #runForEditor({ line, stdin }: ShownCommand): Promise<void> {
     const onlySaves = !line.includes("kubectl ")
-    const finished = runLine(line, stdin, { hasToast: onlySaves, isFollowed: false })
+    const finished = runLine(line, stdin, { hasToast: onlySaves, isFollowed: false, ...byLesson })
     let hasEnded = false
     void finished.then(() => (hasEnded = true))
     await this.waitFor(() => hasEnded, commandTimeout, { subscribe: (listener) => onSettled(finished, listener) })
