@@ -338,6 +338,7 @@ test("a syllabus works from a URL, a zip and a preview @long", async ({ page }) 
     await expect(page.getByTestId("lesson-text")).toContainText("A Pod can hold both")
     await page.getByTestId("lessons").click()
     await page.getByRole("button", { name: "Remove course" }).click()
+    await page.getByRole("button", { name: "Remove it?" }).click()
     await expect(page.getByTestId("syllabus")).toBeHidden()
     await expect(page.getByTestId("lesson-two")).toBeHidden()
   }

@@ -50,6 +50,7 @@ export const course = {
     noWeight: "Not in the total",
     others: "Your other courses",
     remove: "Remove course",
+    confirmRemove: "Remove it? Your progress is kept.",
     kind: { lesson: "Lesson", drill: "Drill", incident: "Incident", exam: "Exam" },
   },
   student: {
@@ -136,6 +137,7 @@ export const course = {
     url: "URL of a lesson, scenario or zip",
     open: "Open",
     remove: "Remove imported lessons and scenarios",
+    confirmRemove: "Remove them all? Your progress is kept.",
     limits: "Up to {{files}} files, {{fileMegabytes}} MB each and {{totalMegabytes}} MB in total.",
   },
   error: {

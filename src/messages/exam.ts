@@ -116,6 +116,7 @@ export const grading = {
   csv: "Download CSV",
   json: "Download JSON",
   clear: "Clear",
+  confirmClear: "Clear all files from the sheet?",
   close: "Close",
 } as const
 

@@ -10,6 +10,7 @@ import { awaitedIncident } from "../../navigation/screen.ts"
 import { useCurrentCluster } from "../../cluster/saving/current-cluster.ts"
 import { dismissNotice, shownNotice, type Notice } from "../../cluster/saving/notices.ts"
 import { isAwaitingEngine } from "../../cluster/opening/with-previews.ts"
+import { ConfirmButton } from "../../widgets/confirm-button.tsx"
 import { DismissButton } from "../../widgets/dismiss-button.tsx"
 
 /** The notices about work that may be lost. */
@@ -49,9 +50,13 @@ export function SavedClusterNotice() {
         </button>
       )}
       {restart !== undefined && (
-        <button type="button" className={button} onClick={() => (dismissNotice(), restartLesson(restart))}>
+        <ConfirmButton
+          variant="secondary"
+          question={t("lesson>confirmRestart")}
+          onConfirm={() => (dismissNotice(), restartLesson(restart))}
+        >
           {t("lesson>again")}
-        </button>
+        </ConfirmButton>
       )}
       {back !== undefined && (
         <button type="button" className={button} onClick={() => openCluster(back)} data-testid="keep-back">

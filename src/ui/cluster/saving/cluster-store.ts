@@ -30,6 +30,9 @@ export interface Backup {
   readonly content: Json
 }
 
+/** The "original" backups of one cluster, with their keys. */
+export type Originals = readonly (readonly [key: string, value: unknown])[]
+
 /**
  * The clusters saved in IndexedDB, or in memory where that fails. A cluster leaves the list only through `remove`, even
  * if it cannot be opened: another release or another try may succeed, and it still belongs in hand-ins and backups.
@@ -101,13 +104,21 @@ export class ClusterStore {
     })
   }
 
+  async originals(id: string): Promise<Originals> {
+    const found = await this.#try(async (store) =>
+      Promise.all((await originalKeys(id, store)).map(async (key) => [key, await get<unknown>(key, store)] as const)),
+    )
+    return found ?? []
+  }
+
+  async putOriginals(originals: Originals): Promise<void> {
+    for (const [key, value] of originals) await this.#try((store) => set(key, value, store))
+  }
+
   /** Deletes a cluster and its "original" backups, at the user's request. */
   async remove(id: string): Promise<void> {
     this.#memory.delete(id)
-    await this.#try(async (store) => {
-      const originals = (await keys<string>(store)).filter((key) => key.startsWith(`original/${id}/`))
-      await delMany([id, ...originals], store)
-    })
+    await this.#try(async (store) => delMany([id, ...(await originalKeys(id, store))], store))
     await removeSnapshot(id)
   }
 
@@ -141,6 +152,9 @@ export class ClusterStore {
     }
   }
 }
+
+const originalKeys = async (id: string, store: UseStore): Promise<readonly string[]> =>
+  (await keys<string>(store)).filter((key) => key.startsWith(`original/${id}/`))
 
 const setAsideKey = (id: string): string => `damaged/${id}`
 

@@ -15,6 +15,7 @@ import { ClassSheetView } from "./class-sheet.tsx"
 import { GradeTable } from "./grade-table.tsx"
 import { FileInput } from "../../widgets/file-input.tsx"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { ConfirmButton } from "../../widgets/confirm-button.tsx"
 import { openGrading } from "../../navigation/links.ts"
 import { closeGrading, viewedRun } from "./viewed-run.ts"
 
@@ -84,9 +85,9 @@ export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNo
             </Button>
           </>
         )}
-        <Button className="ml-auto" onClick={clearSheet}>
+        <ConfirmButton className="ml-auto" question={t("grading>confirmClear")} onConfirm={clearSheet}>
           {t("grading>clear")}
-        </Button>
+        </ConfirmButton>
         <Button onClick={closeGrading}>{t("grading>close")}</Button>
       </ButtonRow>
     </Window>

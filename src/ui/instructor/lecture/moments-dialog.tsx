@@ -13,6 +13,7 @@ import { MomentForm } from "./moment-form.tsx"
 import { placeOf } from "./playback.ts"
 import { isSamePlace, nameOf } from "./script.ts"
 import { Button } from "../../widgets/button.tsx"
+import { ConfirmButton } from "../../widgets/confirm-button.tsx"
 
 const saveAfterMillis = 300
 
@@ -86,7 +87,16 @@ export function MomentsDialog({ adds }: { readonly adds: boolean }): ReactNode {
               disabled={selected >= moments.length - 1}
               onClick={() => moveBy(1)}
             />
-            {moment && <DeleteButton key={`${selected} ${moments.length}`} remove={remove} />}
+            {moment && (
+              <ConfirmButton
+                key={`${selected} ${moments.length}`}
+                className="ml-auto"
+                question={t("lecture>editor>removeAgain")}
+                onConfirm={remove}
+              >
+                {t("lecture>editor>remove")}
+              </ConfirmButton>
+            )}
           </div>
         </div>
         <div className="min-h-0 min-w-0 flex-1 scroll-py-6 overflow-y-auto px-1 pb-1">
@@ -145,21 +155,5 @@ function MomentList({ moments, selected, select }: Editing & { readonly select: 
         </li>
       ))}
     </ol>
-  )
-}
-
-/** It must be pressed twice. */
-function DeleteButton({ remove }: { readonly remove: () => void }): ReactNode {
-  const t = useText()
-  const [isConfirming, setConfirming] = useState(false)
-  return (
-    <button
-      type="button"
-      className={`ml-auto rounded-card px-2 text-small hover:bg-hover ${isConfirming ? "font-medium text-failed" : ""}`}
-      onClick={() => (isConfirming ? remove() : setConfirming(true))}
-      onBlur={() => setConfirming(false)}
-    >
-      {t(isConfirming ? "lecture>editor>removeAgain" : "lecture>editor>remove")}
-    </button>
   )
 }

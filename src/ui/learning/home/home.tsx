@@ -6,6 +6,7 @@ import { openSitePage } from "../../navigation/links.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { answerUrl, hasAnswers } from "../../platform/site-url.ts"
 import { Button } from "../../widgets/button.tsx"
+import { ConfirmButton } from "../../widgets/confirm-button.tsx"
 import { SiteLink } from "../../widgets/site-link.tsx"
 import { useText } from "../../widgets/text.ts"
 import { useChosenPath, useDefaultPath, useLessonOrder, useNextLesson } from "../course/chosen-path.ts"
@@ -125,7 +126,11 @@ function Imports(): ReactNode {
       title={t("course>own>imported")}
       items={items}
       isFolded={items.length > unfoldedImportsMax}
-      controls={<Button onClick={() => void removeImports()}>{t("course>own>remove")}</Button>}
+      controls={
+        <ConfirmButton question={t("course>own>confirmRemove")} onConfirm={() => void removeImports()}>
+          {t("course>own>remove")}
+        </ConfirmButton>
+      }
     />
   )
 }
@@ -157,7 +162,11 @@ function ImportedSyllabuses(): ReactNode {
         <SyllabusSection
           key={key}
           syllabus={syllabus}
-          controls={<Button onClick={() => void removeCourse(key)}>{t("course>syllabus>remove")}</Button>}
+          controls={
+            <ConfirmButton question={t("course>syllabus>confirmRemove")} onConfirm={() => void removeCourse(key)}>
+              {t("course>syllabus>remove")}
+            </ConfirmButton>
+          }
         />
       ),
   )
