@@ -156,6 +156,12 @@ test("the instructor sees who is stuck, rewinds a student's cluster to the mista
   await board.keyboard.press("Escape")
   await expect(board.getByLabel("Not confirmed by a replay")).toHaveCount(0)
   expect(handIns().join()).not.toContain("by-the-instructor")
+
+  await board.getByRole("button", { name: "Now" }).click()
+  await adaInMistake.click()
+  await expect(pane).toBeVisible()
+  await board.reload()
+  await expect(board.getByTestId("board")).toBeVisible()
 })
 
 test.describe("over plain HTTP", () => {

@@ -32,7 +32,7 @@ export const lesson = {
     unaided: "Task completed without help",
     doneFor: "Task done for you",
     already: "Task already done",
-    alreadyHint: "An earlier change completed it, so the text above may not match your cluster.",
+    alreadyNote: "An earlier change has completed this task, so its text may not match your cluster.",
   },
   ending: {
     completed: "Lesson completed",

@@ -3,7 +3,7 @@ import type { Case, Lesson } from "../../../teaching/lessons/contract.ts"
 import type { LessonRecord } from "../course/progress.ts"
 import { scrollIntoView, holdInView } from "../../platform/scroll.ts"
 import { Earned } from "./ending.tsx"
-import { Success } from "./outcome.tsx"
+import { AlreadyDoneNote, Success } from "./outcome.tsx"
 import { type Part, areSolved } from "../../../teaching/lessons/parts.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { isTabShown } from "../../view-state/panes.ts"
@@ -78,6 +78,7 @@ export function PartView({ lesson, record, part, index, name, isFinished, edited
           ref={isFinished || lesson.lab ? undefined : keepTaskInView}
           data-task
         >
+          {isFinished && <AlreadyDoneNote tasks={part.tasks} />}
           {render(part.tasks)}
           {isFinished && (
             <div ref={holdInView} className={`${column} empty:hidden`} aria-live="polite" data-task-result>
