@@ -75,7 +75,7 @@ export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
 } {
   const t = translateMessage as (key: string, values?: TOptions) => string
   const values = Object.fromEntries(Object.entries(about).map(([name, value]) => [name, toTimeOfDay(value)]))
-  const whoKey = about["actor"] === "lesson" ? "noticed>lesson" : `noticed>${say}`
+  const whoKey = about["actor"] === "lesson" ? "app>lessonActor" : `noticed>${say}`
   const who = i18next.exists(whoKey, values) ? t(whoKey, values) : ""
   return {
     who,

@@ -172,8 +172,6 @@ export const noticed = {
   ...objectActors,
   ...scenarioActors,
   ...faultActors,
-  /** In place of "You", for what "Do this step for me" did. */
-  lesson: "The lesson",
   "node/unknown": "Node lifecycle controller",
   "node/not-ready": "kubelet",
   "node/ready": "kubelet",

@@ -9,6 +9,8 @@ export const app = {
   starting: "Starting the cluster…",
   seed: "Seed {{seed}}",
   seedHint: "The same seed and the same actions always produce the same result.",
+  /** In place of "You", in a line about what "Do this step for me" did. */
+  lessonActor: "The lesson",
   menu: "Menu",
   tools: "Tools",
   toolsHint: "Terminal, editor, browser and more",
