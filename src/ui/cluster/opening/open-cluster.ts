@@ -52,7 +52,7 @@ export async function createCluster(
   signal: AbortSignal,
 ): Promise<string> {
   const outcome = await replaceCluster(signal, { id, activity }, (opening) => ({ type: "boot", id: opening, ...boot }))
-  if (outcome.type === "refused" && !outcome.failure) return createCluster({ id, activity, ...boot }, signal)
+  if (outcome.type === "refused" && outcome.failure === "hung") return createCluster({ id, activity, ...boot }, signal)
   if (outcome.type === "refused") throw new Error(outcome.message)
   setSelection(undefined)
   return id
@@ -99,7 +99,8 @@ export async function tryToOpen(id: string, signal: AbortSignal, plays: boolean)
     const isFirst = currentCluster.getState().id === ""
     const outcome = await restore(cluster, isFirst ? (readLastPosition(id)?.playing ?? true) : plays, signal)
     if (outcome.type === "booted") return "open"
-    if (!outcome.failure) return "hung"
+    if (outcome.failure === "hung") return "hung"
+    if (outcome.failure === "overtaken") return await tryToOpen(id, signal, plays)
     markUnopened(id, outcome.failure)
     showNotice({ say: outcome.failure === "newer" ? "needsNewer" : "unopened", values: { message: outcome.message } })
     return "unopened"

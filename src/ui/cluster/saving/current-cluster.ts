@@ -46,10 +46,12 @@ export function isRunningCluster(id: string): boolean {
 
 export type OpeningFailure = "newer" | "invalid"
 
+/** The last two say nothing certain about the cluster's data. */
+type Refusal = OpeningFailure | "hung" | "overtaken"
+
 export type OpeningOutcome =
   | { readonly type: "booted" }
-  /** `failure` is undefined if the engine hung, which says nothing certain about the cluster's data. */
-  | { readonly type: "refused"; readonly message: string; readonly failure: OpeningFailure | undefined }
+  | { readonly type: "refused"; readonly message: string; readonly failure: Refusal }
 
 export interface OpeningOptions {
   /** Whether storage already has what is replayed. It is then not overwritten until the replay has succeeded. */
@@ -116,7 +118,7 @@ export function assignId(openingId: OpeningId, id: string): void {
   currentCluster.setState({ id })
 }
 
-function close(id: OpeningId, message = "", failure?: OpeningFailure): void {
+function close(id: OpeningId, message: string, failure: Refusal): void {
   openings.get(id)?.lock.release()
   openings.get(id)?.resolve({ type: "refused", message, failure })
   openings.delete(id)
@@ -126,7 +128,7 @@ function onBooted({ id, until }: Booted): void {
   const opening = openings.get(id)
   if (!opening) return
   // The engine handles requests in order, so this cluster has replaced all earlier ones.
-  for (const earlier of openings.keys()) if (earlier < id) close(earlier)
+  for (const earlier of openings.keys()) if (earlier < id) close(earlier, "", "overtaken")
   opening.status = "booted"
   rememberCluster(opening.cluster.id)
   currentCluster.setState({ ...opening.cluster, until, delays: undefined, isBeingReplaced: isAnyRequested() })
@@ -152,7 +154,7 @@ function onUnopened(response: Refused | Failed): void {
 /** The engine that replaces a hung one knows no request. The current cluster keeps its lock, for a restart. */
 function onEngineReplaced(): void {
   for (const [id, opening] of openings)
-    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"))
+    if (opening.status === "requested") close(id, translateMessage("share>stoodStill"), "hung")
     else opening.status = "failed"
   currentCluster.setState({ isBeingReplaced: false })
 }
