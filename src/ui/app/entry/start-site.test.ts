@@ -567,7 +567,12 @@ describe("a scenario", () => {
 test("a refused request for a link shows its reason", async () => {
   const page = await loadPage()
   page.share()
-  await page.respond({ type: "refused", id: (page.sent("share")[0] as ShareRequest).id, why: refused.why, shared: true })
+  await page.respond({
+    type: "refused",
+    id: (page.sent("share")[0] as ShareRequest).id,
+    why: refused.why,
+    shared: true,
+  })
   expect(page.sharing.getState()).toMatchObject({ isOpen: true, shared: { refused: "bad" } })
 })
 
