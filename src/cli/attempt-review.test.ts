@@ -132,3 +132,39 @@ test("tells a check that fails on a requirement of the whole task from one that 
     { repeats: true },
   ])
 })
+
+function submitted(checks: readonly object[], command: string): HeadlessCluster {
+  const tasks = [{ name: "a", title: "A", text: "Work.", checks, preserve: {} }]
+  const cluster = after({ minutes: 5, tasks } as WrittenScript, [command])
+  cluster.sendToRunner({ type: "play/submit" })
+  cluster.runUntil(() => cluster.hasEnded, seconds(60))
+  return cluster
+}
+
+const isReady = "node('node-1').ready == 'True'"
+const reboot = { node: "node-1", run: "reboot", wait: "60s" }
+const disableKubelet = "ssh node-1 systemctl disable kubelet"
+const passedIn = ({ scenarioRun }: HeadlessCluster): readonly boolean[] =>
+  scenarioRun?.goals.map(({ state }) => state === "passed") ?? []
+
+test.each([
+  [
+    "has found the mistake in its test",
+    { text: "Lasts.", points: 2, test: [reboot, { expect: isReady, within: "0s" }] },
+    true,
+  ],
+  ["names the same object", { text: "Cordoned.", points: 2, expect: "node('node-1').unschedulable" }, true],
+  ["is about something else", { text: "Two.", points: 2, expect: "deployment('web').replicas == 2" }, false],
+])("a violation after a failed check that %s", (_, failing, isSpared) => {
+  const checks = [{ text: "Ready.", expect: isReady }, failing]
+  expect(passedIn(submitted(checks, disableKubelet))).toEqual([isSpared, false])
+})
+
+test.each([
+  ["an expected value that is withheld", { expect: isReady, within: "0s" }, "rebooted `node-1`. The readiness"],
+  ["a later command", { run: "kubectl get job a" }, "rebooted `node-1` and then ran `kubectl get job a`. That failed"],
+  ["only the author's words", { expect: "false", within: "0s", say: "No." }, "rebooted `node-1`."],
+])("a review says that the test has rebooted a node, also with %s", (_, step, expected) => {
+  const cluster = submitted([{ text: "Lasts.", test: [reboot, step] }], disableKubelet)
+  expect(goalFeedback(cluster, "a-1").why).toContain(`In a copy of the cluster, the check ${expected}`)
+})

@@ -41,13 +41,13 @@ export function goalFeedback(cluster: HeadlessCluster, goal: string): GoalFeedba
   const diagnosis = taskOf(run, goal)
     ? diagnoseCheck(attempt, compareWithSolution(cluster, run, goal))
     : withReview(diagnoseGoal(kernel, goal), attempt)
-  const { text, causes, answer = "", comparison } = diagnosis
+  const { text, trialText = "", causes, answer = "", comparison } = diagnosis
   const mistakes = comparison?.mistake ? [comparison.mistake.reason] : []
   openCatalogue()
   const message = runnerStateIn(kernel)?.runState?.goals.get(goal)?.why ?? ""
   const values = joined(answer, causesText(comparison?.correction ?? []))
   return {
-    why: joined(message, text, causesText([...mistakes, ...causes])),
+    why: joined(message, text || trialText, causesText([...mistakes, ...causes])),
     ...(values !== "" && { expected: values }),
   }
 }

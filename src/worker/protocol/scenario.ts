@@ -89,6 +89,8 @@ export interface GoalDiagnosis {
   readonly comparesValues?: true
   /** Set if `text` says what a test did in a copy of the cluster. */
   readonly isOfTest?: true
+  /** What that test did there. It applies to the author's advice too, so it is shown even if `text` is not. */
+  readonly trialText?: string
   /** Set if a question with `wantsPath` may get one. */
   readonly hasPath?: true
   /** `text` with the expected values that the task does not give. It is shown on request. */

@@ -2,11 +2,12 @@
 import { never, plus, seconds, type Micros } from "../../core/base/time.ts"
 import { withFinding } from "./findings/goal-finding.ts"
 import { evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
-import { isDecided, finalizeGoal, initialGoalState } from "./goals.ts"
+import { isDecided, finalizeGoal, initialGoalState, type GoalState } from "./goals.ts"
 import { withPreserve, withRemarks } from "./preserve/check.ts"
 import { endRun, holds, isPending, textOf, type RunContext } from "./run-context.ts"
 import type { RunState } from "./run-state.ts"
-import type { TaskList } from "./script/tasks.ts"
+import type { Goal } from "./script/goal.ts"
+import type { Task, TaskList } from "./script/tasks.ts"
 import { withFinalTest } from "./tests/request-test.ts"
 
 /** After an early submission, the last commands get this long to take effect. */
@@ -45,21 +46,7 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
   const elapsed = context.now - gradingTime(runState, list)
   if (elapsed < 0) return
   const stateOf = (name: string) => runState.goals.get(name) ?? initialGoalState
-  for (const goal of scenario.goals.filter(({ name }) => !isDecided(stateOf(name)))) {
-    const answer = evaluateGoal(ctx, goal)
-    // This also starts to read the files that the messages depend on.
-    const mistake = goal.unless.find(({ when }) => holds(ctx, when) === true)
-    if (elapsed < (isPending(answer) ? samplingMax : samplingTime)) continue
-    const judged = finalizeGoal(goal, initialGoalState, answer.holds, context.now)
-    const tested = withFinalTest(ctx, goal, judged)
-    if (!tested) continue
-    // A check that fails by itself says why. What it violates is often only a consequence of that.
-    const why = mistake ? textOf(ctx, mistake.say) : tested.why
-    const final =
-      tested.state === "passed" ? withPreserve(ctx, goal, tested) : withRemarks(ctx, goal, { ...tested, why })
-    const evidence = final.evidence || evidenceOfGoal(ctx, goal)
-    runState.goals.set(goal.name, Object.freeze({ ...withFinding(ctx, goal, final), evidence }))
-  }
+  for (const task of list.tasks) gradeTask(ctx, task, elapsed)
   if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return
   const failed = scenario.goals.filter(({ name }) => stateOf(name).state === "failed")
   const [lost, total] = [pointsOf(failed), pointsOf(scenario.goals)]
@@ -67,6 +54,35 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
   const mayRetry = list.isPractice && context.now < deadlineOf(runState, list)
   if (!isPassed && mayRetry) delete runState.submittedAt
   else endRun(ctx, isPassed ? "passed" : "failed", isPassed ? "" : (failed[0]?.name ?? ""))
+}
+
+/** A check that a violation would fail waits for the task's other checks, because one of them may answer for it. */
+function gradeTask(ctx: RunContext, { checks }: Task, elapsed: number): void {
+  const { goals } = ctx.runState
+  const judged = checks.map(({ goal }) => {
+    const state = goals.get(goal.name) ?? initialGoalState
+    return { goal, isNew: !isDecided(state), own: isDecided(state) ? state : ownVerdict(ctx, goal, elapsed) }
+  })
+  const failed = judged.flatMap(({ goal, own }) => (own?.state === "failed" ? [goal] : []))
+  const isComplete = judged.every(({ own }) => own !== undefined)
+  for (const { goal, isNew, own } of judged) {
+    if (!own || !isNew) continue
+    // A check that fails by itself says why. What it violates is often only a consequence of that.
+    const final = own.state === "passed" ? withPreserve(ctx, goal, own, failed) : withRemarks(ctx, goal, own)
+    if (final.state !== own.state && !isComplete) continue
+    const evidence = final.evidence || evidenceOfGoal(ctx, goal)
+    goals.set(goal.name, Object.freeze({ ...withFinding(ctx, goal, final), evidence }))
+  }
+}
+
+/** The state of a check by its condition and its test. Undefined until both have a result. */
+function ownVerdict(ctx: RunContext, goal: Goal, elapsed: number): GoalState | undefined {
+  const answer = evaluateGoal(ctx, goal)
+  // This also starts to read the files that the messages depend on.
+  const mistake = goal.unless.find(({ when }) => holds(ctx, when) === true)
+  if (elapsed < (isPending(answer) ? samplingMax : samplingTime)) return undefined
+  const tested = withFinalTest(ctx, goal, finalizeGoal(goal, initialGoalState, answer.holds, ctx.context.now))
+  return tested?.state === "failed" && mistake ? { ...tested, why: textOf(ctx, mistake.say) } : tested
 }
 
 const pointsOf = (goals: RunContext["scenario"]["goals"]): number => goals.reduce((sum, { points }) => sum + points, 0)

@@ -1,5 +1,6 @@
 import type { ReactNode } from "react"
 import type { GoalQuestion, GoalReport } from "../../../worker/protocol/scenario.ts"
+import { TextWithCode } from "../../widgets/text-with-code.tsx"
 import { useText } from "../../widgets/text.ts"
 import { useGoalReport } from "./use-goal-report.ts"
 import { useFailedCheck } from "../../view-state/failed-check.ts"
@@ -35,8 +36,15 @@ export function FeedbackText({
   const choice = chooseMessage([...goalMessages(t, why, report), fallback(report ? otherwise : "")])
   const path = useCheckPath({ goal }, report)
   useFailedCheck(report && choice && choice.shown.source !== "waiting" ? choice.shown.text : "")
+  const trial = report?.trialText
+  const hasUntoldTrial = trial && ![choice?.shown, choice?.evidence].some((each) => each?.text.includes(trial))
   return (
     <div className="grid grid-cols-1 gap-1" data-testid="goal-feedback" data-stage={report?.stage}>
+      {hasUntoldTrial && (
+        <p className="text-body wrap-anywhere">
+          <TextWithCode text={trial} />
+        </p>
+      )}
       {choice && <MessageView choice={choice} />}
       {path && (
         <Folded title={t("why>goal>path")}>

@@ -41,12 +41,13 @@ export function withheld<T extends Diagnosis>(diagnosis: T, given: string): T {
   return shown === text ? diagnosis : { ...diagnosis, text: shown, answer: text }
 }
 
-export function describeFinding({ text, observed, leads, claims }: Finding): Diagnosis {
+export function describeFinding({ text, observed, trial, leads, claims }: Finding): Diagnosis {
   return {
     text,
     leads,
     causes: [],
     ...(observed !== undefined && { observed }),
+    ...(trial !== undefined && { trialText: trial }),
     ...(claims && { claims }),
     ...(observed !== undefined && leads.length === 0 && { comparesValues: true }),
     ...(leads.some(({ type }) => type === "request" || type === "object") && { hasPath: true }),

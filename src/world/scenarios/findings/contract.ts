@@ -8,6 +8,8 @@ export type Finding = {
   readonly text: string
   /** The same without the values that are expected, if it names any. */
   readonly observed?: string
+  /** For a test, what it did in its copy of the cluster. `text` and `observed` begin with it, unless they are "". */
+  readonly trial?: string
   /** The part of that which anyone can see, and which gives no cause away. It may be "". */
   readonly symptom: string
   /** Why a correct change has no effect yet, if the learner can end the wait. */

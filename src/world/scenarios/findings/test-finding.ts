@@ -12,25 +12,29 @@ import type { TestFinding, Lead, Statement } from "./contract.ts"
 import { findingFrom, statementsOn } from "./explain.ts"
 import { objectsOf } from "./near-misses.ts"
 import { workloadReadiness } from "./readiness.ts"
-import { code, lastLines } from "./wording.ts"
+import { code, lastLines, listed } from "./wording.ts"
 import { exitErrorKey, type ExitError } from "../../../machine/containers/programs/startup.ts"
 
 type Command = Extract<Operation, { readonly type: "run" }>
 
+/** Undefined if the test has done nothing in the copy, and nothing can be said about its result. */
 export function testFinding(ctx: EvalContext, test: Test, testRun: TestRun): TestFinding | undefined {
   const done = test.slice(0, testRun.index + 1)
   const finding = findingFrom([
     ...failuresOf(ctx, test.slice(testRun.index), testRun),
     ...kubeletErrors(ctx, done, testRun.line),
   ])
-  if (!finding) return undefined
-  const waited = done.findLast(({ type }) => type === "wait")
-  const actions = done.flatMap((operation) => actionText(ctx, operation, testRun.line ?? "") ?? [])
-  // Without these words, a learner would look for the result in their own cluster.
-  const action = actions.at(-1) ?? (waited?.type === "wait" ? `waited for ${formatDuration(waited.time)}` : undefined)
-  const tried = action === undefined ? "" : `In a copy of the cluster, the check ${action}. `
-  const { claims: _claims, ...rest } = finding
-  return { ...rest, text: tried + finding.text, symptom: "" }
+  const trial = trialText(ctx, done, testRun.line ?? "")
+  if (!finding) return trial === undefined ? undefined : { text: "", trial, symptom: "", leads: [] }
+  const { claims: _claims, text, observed, ...rest } = finding
+  const inTrial = (result: string): string => (trial === undefined ? result : `${trial} ${result}`)
+  return {
+    ...rest,
+    text: inTrial(text),
+    ...(observed !== undefined && { observed: inTrial(observed) }),
+    ...(trial !== undefined && { trial }),
+    symptom: "",
+  }
 }
 
 /** A condition that gets no more time than this describes the cluster as it is, and does not wait for it to change. */
@@ -138,16 +142,37 @@ const disruptions: Readonly<Record<Disruption, string>> = {
   Time: "let a few minutes pass",
 }
 
+const disruptiveCommand = /\b(reboot|restart|drain|kubectl delete)\b/
+
+/**
+ * The test's last action, and the disruptions before it. Without these words, a learner would look for the result in
+ * their own cluster. `lastLine` is the latest command as it ran.
+ */
+function trialText(ctx: EvalContext, done: Test, lastLine: string): string | undefined {
+  const lastCommand = done.findLast(({ type }) => type === "run")
+  const actions = done.flatMap((operation) => {
+    const isEarlierCommand = operation.type === "run" && operation !== lastCommand
+    const line = isEarlierCommand ? operation.line.text(ctx, valueIn(ctx)) : lastLine
+    const text = actionText(ctx, operation, line)
+    const isDisruption = operation.type === "run" ? disruptiveCommand.test(line) : operation.type !== "traffic"
+    return text === undefined ? [] : [{ text, isDisruption }]
+  })
+  const named = actions
+    .filter(({ isDisruption }, i) => isDisruption || i === actions.length - 1)
+    .map(({ text }) => text)
+  const waited = done.findLast(({ type }) => type === "wait")
+  if (named.length === 0 && waited?.type === "wait") named.push(`waited for ${formatDuration(waited.time)}`)
+  return named.length === 0 ? undefined : `In a copy of the cluster, the check ${listed(named, "and then")}.`
+}
+
 function actionText(ctx: EvalContext, operation: Operation, line: string): string | undefined {
   if (operation.type === "survives") return disruptions[operation.disruption]
   if (operation.type === "fault")
     return operation.kind === "GitPush" ? "pushed a commit" : `injected the fault ${code(operation.kind)}`
   if (operation.type === "traffic") return "sent a stream of requests"
   if (operation.type !== "run") return undefined
-  const where = operation.node
-    ? ` on ${code(operation.node.text(ctx, valueIn(ctx)))}`
-    : operation.isInPod
-      ? " in a new Pod"
-      : ""
+  const node = operation.node && code(operation.node.text(ctx, valueIn(ctx)))
+  if (node !== undefined && /(^|&& )reboot$/.test(line.trim())) return `rebooted ${node}`
+  const where = node === undefined ? (operation.isInPod ? " in a new Pod" : "") : ` on ${node}`
   return `ran ${isReadable(line) ? code(line) : "a test script"}${where}`
 }

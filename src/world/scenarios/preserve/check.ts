@@ -71,8 +71,8 @@ const sentenceOf = ({ kind, namespace, name, text }: Change): string =>
   `${kind} ${namespace ? `${namespace}/` : ""}${name} ${text}.`
 
 /** Why a goal cannot pass even if its condition holds; undefined if the cluster is preserved. */
-export function objectionTo(ctx: RunContext, goal: Goal): Objection | undefined {
-  const changes = reviewOf(ctx, goal).violations.filter((change) => answersFor(ctx, goal, change))
+export function objectionTo(ctx: RunContext, goal: Goal, failed: readonly Goal[] = []): Objection | undefined {
+  const changes = reviewOf(ctx, goal).violations.filter((change) => answersFor(ctx, goal, change, failed))
   if (!changes[0]) return undefined
   const rule = ruleBrokenBy(changes[0])
   const entries = [...new Set(changes.map(entryFor))].slice(0, entriesMax)
@@ -92,10 +92,13 @@ export function withRemarks(ctx: RunContext, goal: Goal, state: GoalState): Goal
   return remarks.length === 0 ? state : { ...state, remarks }
 }
 
-/** The final state of a goal that is decided at the end, given its state by its condition alone. */
-export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState): GoalState {
+/**
+ * The final state of a goal that is decided at the end, given its state by its condition alone. `failed` are the checks
+ * of its task that have failed by themselves.
+ */
+export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState, failed: readonly Goal[] = []): GoalState {
   const state = withRemarks(ctx, goal, judged)
-  const objection = objectionTo(ctx, goal)
+  const objection = objectionTo(ctx, goal, failed)
   if (!objection) return state
   if (state.state === "passed") return { ...state, ...objection, state: "failed" }
   // The violation may be the reason why the condition is false.
@@ -105,8 +108,17 @@ export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState): Go
 /**
  * The checks of a task share its `preserve`, but only one of them answers for a change: the one with the fewest points
  * among those that name the object, or among all if none does. A forbidden change fails all of those.
+ *
+ * One mistake costs one check, so no other check answers for a change that a `failed` one may have found already. It may
+ * have if it names the object, or if the change does not last and its test has failed. For example, a kubelet that is
+ * not enabled fails the check that reboots its node, and then leaves the check about the node's Pods alone.
  */
-function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boolean {
+function answersFor(
+  { scenario, runState }: RunContext,
+  goal: Goal,
+  change: Change,
+  failed: readonly Goal[] = [],
+): boolean {
   const task = scenario.taskList?.tasks.find(({ checks }) => checks.some((check) => check.goal === goal))
   if (!task) return true
   const checks = task.checks.toReversed().toSorted((a, b) => a.goal.points - b.goal.points)
@@ -114,6 +126,10 @@ function answersFor({ scenario }: RunContext, goal: Goal, change: Change): boole
   const related = byText.length > 0 ? byText : checks.filter((check) => namesIn(check.goal.expect).has(change.name))
   const candidates = (related.length > 0 ? related : checks).map((check) => check.goal)
   if (isForbidden(goal.preserve ?? {}, change)) return candidates.includes(goal)
+  const mayHaveFound = (other: Goal): boolean =>
+    related.some((check) => check.goal === other) ||
+    (ruleBrokenBy(change) === "lasting" && runState.tests.get(other.name)?.result?.passed === false)
+  if (failed.some((other) => other.points > 0 && mayHaveFound(other))) return false
   return (candidates.find(({ points }) => points > 0) ?? candidates[0]) === goal
 }
 

@@ -97,7 +97,7 @@ export function tickTest(ctx: RunContext, testRun: TestRun): boolean {
   return exit({
     passed: false,
     ...(finding && { finding }),
-    feedback: progress.feedback ?? say ?? (finding ? "" : "The cluster does not behave as the task requires."),
+    feedback: progress.feedback ?? say ?? (finding?.text ? "" : "The cluster does not behave as the task requires."),
     evidence: `test[${operation.step}]: ${progress.evidence}`,
   })
 }
