@@ -10,6 +10,7 @@ import { startHistory } from "../address/history.ts"
 import { recoverFromHangs } from "./recover-from-hang.ts"
 import { withholdAbandonedDebriefs } from "../../learning/course/withhold-debriefs.ts"
 import { followSetups } from "./follow-setups.ts"
+import { keepExamClocksNoted } from "../../learning/scenario/attempts/exam-clocks.ts"
 import { keepSavedRunsLogged } from "../../learning/scenario/attempts/saved-runs.ts"
 import type { Screen } from "../../navigation/screen.ts"
 
@@ -22,6 +23,7 @@ export function startSite(): Promise<unknown> {
   confirmLeaving()
   followSetups()
   keepSavedRunsLogged()
+  keepExamClocksNoted()
   withholdAbandonedDebriefs()
   navigation.subscribe(({ screen }, before) => {
     if (screen === before.screen) return

@@ -9,6 +9,7 @@ import { download } from "../../../platform/download.ts"
 import { openFileText, restoreBackup } from "../open-file.ts"
 import { downloadBackup } from "./download.ts"
 import { backupHeader } from "./format.ts"
+import { noteExamClocks } from "../../../learning/scenario/attempts/exam-clocks.ts"
 import { setStudent } from "../../../learning/course/student.ts"
 import { library } from "../../../learning/course/library.ts"
 import { clusterStore, savedClusters } from "../../../cluster/saving/cluster-list.ts"
@@ -143,4 +144,18 @@ test("a backup of another course changes nothing", async () => {
   library.setState({ catalog: { courses: [], drills: [], syllabus: { id: "spring", weeks: [] } } })
   expect((await restore({ course: "autumn", progress: lessonIn("b") }))?.say).toBe("backupOfOtherCourse")
   expect(progressStore.getState()).toEqual(noProgress)
+})
+
+const sitting = { scenario: "quiz", attempt: 1, startedAt: 5, elapsedMillis: 0, pauses: 0, pausedMillis: 0 }
+const later = { ...sitting, startedAt: 9, elapsedMillis: 60_000, pauses: 2, state: "paused" }
+
+test.each([
+  ["preparing", "exam", { now: 900, branches: [{ end: 900 }], sitting: { ...later, state: "running" } }],
+  ["running", "exam-1", { now: 900, sitting: { startedAt: 9 } }],
+  ["ended", "exam", { now: 100, hash: "h" }],
+  ["running", "other", { now: 100, hash: "h" }],
+])("an exam that was %s in the backup is restored after %s has run on", async (state, ranOn, saved) => {
+  noteExamClocks([savedCluster(ranOn, 2, { now: 900, sitting: later })])
+  await restore({ clusters: [savedCluster("exam", 1, { hash: "h", sitting: { ...sitting, state } })] })
+  expect((await clusterStore.all()).find(({ id }) => id === "exam")).toMatchObject({ saved })
 })

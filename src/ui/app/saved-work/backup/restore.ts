@@ -12,6 +12,7 @@ import { readBackup, type BackupContents } from "./format.ts"
 import { mergeClusters, mergeEditor } from "./merge.ts"
 import { currentWork, type Work } from "../../../learning/course/work.ts"
 import { restoreAttemptCounts } from "../../../learning/scenario/attempts/exam-count.ts"
+import { withExamClock } from "../../../learning/scenario/attempts/exam-clocks.ts"
 import { restoreAttempt } from "../../../learning/quiz/attempt-store.ts"
 import { chosenPath, followPath } from "../../../learning/course/chosen-path.ts"
 import { addRuns } from "../../../learning/course/run-log.ts"
@@ -43,7 +44,7 @@ async function restore(text: string): Promise<Notice> {
   if (own.course !== undefined && contents.course !== undefined && own.course !== contents.course)
     return { say: "backupOfOtherCourse", values: { theirs: contents.course, ours: own.course } }
   const { added, ids } = mergeClusters(own.clusters, contents.clusters)
-  const written = await Promise.all(added.map((cluster) => clusterStore.put(cluster)))
+  const written = await Promise.all(added.map((cluster) => clusterStore.put(withExamClock(cluster))))
   await refreshClusters()
   restoreProgress(withClusterIds(contents.progress, ids))
   written.push(await restoreImports(contents.imports), restoreDrafts(contents.drafts ?? []))
