@@ -56,6 +56,12 @@ export const attempts = {
       "If you fast-forward, this run can end before you can react. You then earn no points for the work that is unfinished.",
     confirm: "Fast-forward",
   },
+  spendTime: {
+    title: "Use up exam time?",
+    about:
+      "Fast-forwarding also speeds up the exam's clock, and you do not get that time back. It goes on until you choose Normal speed, or until the time is almost up.",
+    confirm: "Fast-forward",
+  },
   newRun: {
     title: "End your unfinished attempt?",
     about: "A new run ends the attempt that you have begun, with the points that it has now.",

@@ -1,9 +1,9 @@
-// The question that comes before anything that can end a graded run.
+// The question that comes before anything that can end a graded run, or use up its time.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
 
 export interface EndQuestion {
-  readonly about: "fastForward" | "newRun" | "replace"
+  readonly about: "fastForward" | "spendTime" | "newRun" | "replace"
   readonly answer: (isConfirmed: boolean) => void
 }
 

@@ -48,7 +48,7 @@ async function takeAndGrade(steps: readonly Step[]): Promise<{ shown: number | u
   const page = await new FakePage(1).boot(quiz.topology.seed, quiz.topology)
   for (const step of [...steps, 22]) {
     if (typeof step === "number") {
-      page.send({ type: "pace", playing: true, speed: 100, mayEndRun: true })
+      page.send({ type: "pace", playing: true, speed: 100, confirmed: "endRun" })
       await page.advance(step * 10, 10)
     }
     page.send(typeof step === "number" ? { type: "pace", playing: false, speed: 1 } : step)

@@ -37,6 +37,7 @@ export function policyOf(situation: Situation): RunPolicy {
   const isPlaying = run?.status === "playing"
   const levelHint = isProtected(run) && !isExam && isPlaying && level !== "Everything" ? run.levelHint : undefined
   const fastUntil = isPlaying && (isExam || isProtected(run)) ? fastForwardLimit(run) : undefined
+  const isTimed = fastUntil !== undefined && fastUntil !== never
   return {
     level,
     ...(run && { runBegunAt: run.begunAt }),
@@ -46,6 +47,7 @@ export function policyOf(situation: Situation): RunPolicy {
     expressions: shownExpressions(run),
     can: abilitiesOf(situation),
     ...(fastUntil !== undefined && { fastUntil }),
+    ...(isExam && isTimed && { spendsExamTime: true }),
   }
 }
 

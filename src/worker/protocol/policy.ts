@@ -69,6 +69,8 @@ export interface RunPolicy {
   readonly can: Readonly<Record<Ability, boolean>>
   /** Set if the end of the run is final. From this time on, it runs faster than real time only if the user confirms. */
   readonly fastUntil?: number
+  /** Set if a fast-forward uses up an exam's time, so that the user must confirm it before `fastUntil` too. */
+  readonly spendsExamTime?: true
 }
 
 export const sandboxPolicy: RunPolicy = {
@@ -85,7 +87,11 @@ export interface DirectionRequest {
   readonly causes: "shown" | "hidden"
 }
 
-/** A fast-forward has reached the policy's `fastUntil`, and has stopped. */
+/** What a fast-forward may do only if the user confirms it. To end the run includes spending its time. */
+export type FastForwardRisk = "spendTime" | "endRun"
+
+/** A fast-forward has stopped, because the policy wants the user to confirm it. */
 export interface FastForwardHeld {
   readonly type: "held"
+  readonly risk: FastForwardRisk
 }

@@ -41,7 +41,7 @@ import type { Masked, MaskRequest, Shared, ShareRequest } from "./sharing.ts"
 import type { DiagramData, DiagramRequest, Look } from "./diagram.ts"
 import type { Journey } from "./visits.ts"
 import type { KnowledgeRequest, Seen } from "./knowledge.ts"
-import type { DirectionRequest, FastForwardHeld, RunPolicy } from "./policy.ts"
+import type { DirectionRequest, FastForwardHeld, FastForwardRisk, RunPolicy } from "./policy.ts"
 import type { ExperimentRequest, ExperimentResponse } from "./experiment.ts"
 import type { WhatIfListed, WhatIfRequest, WhatIfStarted } from "./what-if.ts"
 
@@ -99,8 +99,8 @@ export type WorkerRequest =
       readonly type: "pace"
       readonly playing: boolean
       readonly speed: number
-      /** Whether the user has confirmed a fast-forward past the policy's `fastUntil`. */
-      readonly mayEndRun?: boolean
+      /** What the user has confirmed that this fast-forward may do. */
+      readonly confirmed?: FastForwardRisk
       /** The speed until a scenario's setup has ended. The engine then slows down, even if the page is not listening. */
       readonly setupSpeed?: number
     }

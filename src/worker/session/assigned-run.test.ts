@@ -75,7 +75,7 @@ test("a fast-forward stops a minute before the time limit, until the student con
   for (const request of [fast, { type: "skip", to: "busy" }, { type: "skip", to: "interesting" }] as const)
     expect((await settle(page, request)).now).toBe(held.now)
   expect(page.responses.filter(({ type }) => type === "held")).toHaveLength(4)
-  expect((await settle(page, { ...fast, mayEndRun: true })).run?.status).toBe("failed")
+  expect((await settle(page, { ...fast, confirmed: "endRun" })).run?.status).toBe("failed")
 })
 
 test("the page can withhold the debrief of a run that has ended, until it asks for it @slow", async () => {

@@ -18,7 +18,7 @@ async function startExam(text: string): Promise<FakePage> {
 }
 
 async function run(page: FakePage, duration: number): Promise<void> {
-  page.send({ type: "pace", playing: true, speed: 100 })
+  page.send({ type: "pace", playing: true, speed: 100, confirmed: "spendTime" })
   await page.advance(duration * 10, 5)
   page.send({ type: "pace", playing: false, speed: 1 })
   await page.advance()
@@ -178,4 +178,18 @@ spec:
   expect((await page.frame()).diagram).toEqual({
     incidentAlerts: [expect.objectContaining({ name: "Backlog", state: "firing", summaries: ["7 jobs are waiting."] })],
   })
+})
+
+test("a fast-forward asks before it spends an exam's time, and again before the end @slow", async () => {
+  const tasks = '  minutes: 2\n  tasks: [{name: a, title: A, text: A, checks: [{text: A, expect: "false"}]}]\n'
+  const page = await startExam(examText.replace(/ {2}goals:.*/s, tasks))
+  const { now } = await page.frame()
+  const fast = { type: "pace", playing: true, speed: 100 } as const
+  page.send(fast)
+  await page.advance(200, 50)
+  expect([page.last("held")?.risk, (await page.frame()).now]).toEqual(["spendTime", now])
+  page.send({ ...fast, confirmed: "spendTime" })
+  await page.advance(2_000, 50)
+  expect(page.last("held")?.risk).toBe("endRun")
+  expect((await page.frame()).now).toBeGreaterThan(now + seconds(50))
 })

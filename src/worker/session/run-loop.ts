@@ -1,6 +1,7 @@
 import { micros } from "../../core/base/time.ts"
 import { compareOutcomes } from "../../world/cluster/outcomes.ts"
 import { skipFoundNothing } from "../history/event-feed.ts"
+import type { FastForwardRisk } from "../protocol/policy.ts"
 import type { RequestOf } from "./request-categories.ts"
 import { sendOpeningIfDue } from "./send-opening.ts"
 import { eventsPerPoll, type SessionState } from "./session-state.ts"
@@ -18,8 +19,8 @@ export class RunLoop {
   /** Set while the world sleeps between slices: runs the next one now. */
   #wake: (() => void) | undefined
   #lock: Promise<unknown> = Promise.resolve()
-  /** Whether the user has confirmed that the current fast-forward may end the run. */
-  #mayEndRun = false
+  /** What the user has confirmed that the current fast-forward may do. */
+  #confirmed: FastForwardRisk | undefined
 
   constructor(state: SessionState, onCaughtUp: () => void) {
     this.#onCaughtUp = onCaughtUp
@@ -44,9 +45,9 @@ export class RunLoop {
     return done
   }
 
-  pace({ playing, speed, mayEndRun = false, setupSpeed }: RequestOf<"pace">): void {
+  pace({ playing, speed, confirmed, setupSpeed }: RequestOf<"pace">): void {
     const { timing, examClock, history, observed } = this.#state
-    this.#mayEndRun = mayEndRun
+    this.#confirmed = confirmed
     timing.pace(playing, Math.max(speed, examClock?.mustRun ? 1 : 0), history.now)
     const isSetUp = (): boolean => observed.scenarioRuns.view?.status !== "setting"
     // A past is simulated at full speed in any case.
@@ -56,7 +57,7 @@ export class RunLoop {
   }
 
   skip({ to }: RequestOf<"skip">): void {
-    this.#mayEndRun = false
+    this.#confirmed = undefined
     this.#state.timing.skip(to, this.#state.history.now)
     this.start()
   }
@@ -162,15 +163,16 @@ export class RunLoop {
 
   /** The time at which a fast-forward stops to ask. What has already run can be watched again at any speed. */
   #fastForwardLimit(): number {
-    const { timing, history } = this.#state
-    if (!timing.isHurried || this.#mayEndRun) return Infinity
-    return Math.max(this.#state.policy.fastUntil ?? Infinity, history.end)
+    const { timing, history, policy } = this.#state
+    if (!timing.isHurried || this.#confirmed === "endRun") return Infinity
+    if (policy.spendsExamTime && !this.#confirmed) return history.end
+    return Math.max(policy.fastUntil ?? Infinity, history.end)
   }
 
   #hold(): "done" {
-    const { env, timing, history } = this.#state
+    const { env, timing, history, policy } = this.#state
     timing.pace(false, 1, history.now)
-    env.respond({ type: "held" })
+    env.respond({ type: "held", risk: history.now < (policy.fastUntil ?? 0) ? "spendTime" : "endRun" })
     return "done"
   }
 

@@ -77,7 +77,7 @@ import { noteClusterContents } from "./contents.ts"
 import { hideAddonNamespaces } from "./addon-namespaces.ts"
 import type { Moment, Replayed } from "../../../worker/protocol/lecture.ts"
 import type { Knowledge } from "../../../worker/protocol/knowledge.ts"
-import type { DirectionRequest } from "../../../worker/protocol/policy.ts"
+import type { DirectionRequest, FastForwardHeld, FastForwardRisk } from "../../../worker/protocol/policy.ts"
 import type { Panel } from "../../../teaching/lessons/panels/contract.ts"
 import type { WhatIfListed, WhatIfStarted } from "../../../worker/protocol/what-if.ts"
 
@@ -201,11 +201,11 @@ export function onInput(listener: () => void): () => void {
   return () => inputListeners.delete(listener)
 }
 
-/** `mayEndRun` says that the user has confirmed a fast-forward that can end a graded run. */
-export function pace(playing: boolean, speed: number, mayEndRun = false): void {
+/** `confirmed` is what the user has agreed that this fast-forward may do to a graded run. */
+export function pace(playing: boolean, speed: number, confirmed?: FastForwardRisk): void {
   showSpeed(speed)
   pendingPlayback.request(playing)
-  handle?.send({ type: "pace", playing, speed, ...(mayEndRun && { mayEndRun }) })
+  handle?.send({ type: "pace", playing, speed, ...(confirmed && { confirmed }) })
 }
 
 /** The playback speed during a scenario's setup: slow enough to watch, but fast enough that the wait is short. */
@@ -218,23 +218,23 @@ export function playSetup(): void {
   handle?.send({ type: "pace", playing: true, speed: 1, setupSpeed })
 }
 
-/** Plays at this speed even if that ends a graded run, once the user has confirmed it. */
-export async function askToFastForward(speed: number): Promise<void> {
+/** Plays at this speed despite the risk to a graded run, once the user has confirmed it. */
+export async function askToFastForward(speed: number, risk: FastForwardRisk = "endRun"): Promise<void> {
   const outdated = new AbortController()
   const unsubscribe = world.subscribe(({ booted, policy }, before) => {
     const hasEnded = policy.fastUntil === undefined && before.policy.fastUntil !== undefined
     if (hasEnded || booted !== before.booted) outdated.abort()
   })
-  const isConfirmed = await askBeforeEnding("fastForward", outdated.signal)
+  const isConfirmed = await askBeforeEnding(risk === "endRun" ? "fastForward" : "spendTime", outdated.signal)
   unsubscribe()
-  if (isConfirmed) pace(true, speed, true)
+  if (isConfirmed) pace(true, speed, risk)
 }
 
 /** The engine has stopped a fast-forward or a skip. The page still shows the speed that it asked for. */
-function onHeld(): void {
+function onHeld({ risk }: FastForwardHeld): void {
   const { speed } = world.getState()
   pace(false, 1)
-  void askToFastForward(speed > 1 ? speed : fastForwardSpeed)
+  void askToFastForward(speed > 1 ? speed : fastForwardSpeed, risk)
 }
 
 /** Whether the simulation plays, counting a request that no frame shows yet. */
@@ -521,7 +521,7 @@ function onMessage(response: WorkerResponse): void {
       frameScheduler.soon()
       return pendingRequests.abandon()
     case "held":
-      return onHeld()
+      return onHeld(response)
     case "arrived":
     case "changed":
       return frameScheduler.soon()

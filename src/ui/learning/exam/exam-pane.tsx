@@ -2,8 +2,8 @@ import { Download, FastForward, Pause, Play } from "lucide-react"
 import { useEffect, useRef, useState, type ReactNode } from "react"
 import type { ExamView } from "../../../worker/protocol/grading.ts"
 import type { ScenarioRunView, TaskListView } from "../../../worker/protocol/scenario.ts"
-import { examResult, pace } from "../../cluster/engine/connection.ts"
-import { useWorld } from "../../cluster/engine/world.ts"
+import { askToFastForward, examResult, pace } from "../../cluster/engine/connection.ts"
+import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useCan } from "../../cluster/engine/policy.ts"
 import { downloadText, fileNameOf } from "../../platform/download.ts"
 import { takeLostFocus } from "../../platform/lost-focus.ts"
@@ -169,6 +169,13 @@ const Messages = ({ run }: { readonly run: ScenarioRunView }): ReactNode => (
   </ul>
 )
 
+/** The engine would ask too, but it pauses the exam for that, and a pause is reported to the instructor. */
+function fastForward(): void {
+  const { policy, now } = world.getState()
+  if (!policy.spendsExamTime) return pace(true, fastSpeed)
+  void askToFastForward(fastSpeed, now < (policy.fastUntil ?? 0) ? "spendTime" : "endRun")
+}
+
 function ExamClock({ run }: { readonly run: ScenarioRunView }): ReactNode {
   const { begunAt, startedAt = begunAt, openedAt = startedAt, endedAt = Infinity, taskList } = run
   const stoppedAt = Math.min(endedAt, taskList?.submittedAt ?? taskList?.deadline ?? Infinity)
@@ -195,7 +202,7 @@ function ExamClock({ run }: { readonly run: ScenarioRunView }): ReactNode {
         <Button
           icon={FastForward}
           variant={isFast ? "primary" : "secondary"}
-          onClick={() => pace(true, isFast ? 1 : fastSpeed)}
+          onClick={() => (isFast ? pace(true, 1) : fastForward())}
         >
           {t(isFast ? "exam>normal" : "exam>fast")}
         </Button>

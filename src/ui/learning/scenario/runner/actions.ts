@@ -55,7 +55,7 @@ export const takeHint = (hint: number): void => sendToAttempt({ type: "play/hint
 /** Submits the tasks, and skips the time in which the cluster settles. */
 export function submitTasks(): void {
   sendToAttempt({ type: "play/submit" })
-  pace(true, fastForwardSpeed)
+  pace(true, fastForwardSpeed, "endRun")
 }
 
 /** Runs a scenario in its own cluster. `seed` varies its random choices. */
