@@ -88,7 +88,7 @@ export const extraTime = {
 export const grading = {
   title: "Class sheet: grade students' work",
   about: "Each student's work is replayed against your copy of the course or scenario. No file leaves this computer.",
-  drop: "Drop the students' hand-in files, a folder, or the zip from Moodle or Canvas here to get the class sheet. To grade the result files of one scenario, also drop its file and manifests, or choose it from the list.",
+  drop: "Drop the students' hand-in files, a folder, or the zip from Moodle or Canvas here to get the class sheet. To grade the result files of one scenario, also drop its zip or its file and manifests, or choose it from the list.",
   choose: "Choose files",
   chooseFolder: "Choose folder",
   against: "Grade against",

@@ -44,6 +44,7 @@ export const gradebook = {
     onlyInGradebook: "In the gradebook, but no work was found",
     replaced: "Grades that were replaced",
     kept: "Cells that were kept",
+    ungraded: "Not filled in, because the work could not be graded",
     flagged: "Filled in, but flagged on the class sheet",
     importing: "For the import",
   },

@@ -27,6 +27,8 @@ import { manifestProblems } from "../manifests.ts"
 import { CliError, reasonOf, reportingErrors } from "../errors.ts"
 import { integerFlag, parseFlags, seedMax } from "../flags.ts"
 import { builtinScenario } from "../grade/builtin.ts"
+import { isZipName } from "../../core/base/zip.ts"
+import { scenarioInZip } from "../grade/scenario-in-zip.ts"
 import { gradeFiles } from "../grade/grade-files.ts"
 import { outputOptions, readOutput } from "../grade/output.ts"
 import { writeStudentCopy } from "../grade/student-copy.ts"
@@ -73,8 +75,8 @@ Exits with 1 if a check fails, and with 2 if a file is invalid.
 
 grade: replays each RESULT (a result file, recording, link, folder or zip)
 against SCENARIO and reports points, time, hints and forbidden actions. SCENARIO
-is a file, or the name of a built-in drill, exam or incident, such as no-names,
-ckad-a48213 or incident-a2-48213. For a whole course, see "orrery grade".
+is a file, its zip, or the name of a built-in drill, exam or incident, such as
+no-names or ckad-a48213. For a whole course, see "orrery grade".
 
   --out FILE.csv   Also write the class sheet for a spreadsheet
   --csv            Print the class sheet as CSV, for programs
@@ -128,7 +130,8 @@ function grade(args: readonly string[]): number | Promise<number> {
     throw new CliError(`expected a scenario file and at least one result\n${usage}`)
   const output = readOutput(values)
   const builtin = statSync(file, { throwIfNoEntry: false })?.isFile() ? undefined : builtinScenario(file)
-  const opened = builtin ? { scenario: builtin } : open({ file, solution: undefined })
+  const given = isZipName(file) ? scenarioInZip(file) : builtin
+  const opened = given ? { scenario: given } : open({ file, solution: undefined })
   return "scenario" in opened ? gradeFiles(opened.scenario, results, output) : fail(opened)
 }
 

@@ -2,6 +2,7 @@ import { isFlagged, passedCount, remarksOf, workOf } from "../../worker/grading/
 import { labelOf } from "../../worker/grading/sheets/class-sheet.ts"
 import { diagnosedText, selfReportedText, timeFactorText } from "../../worker/grading/sheets/result-sheet.ts"
 import type { ClassSheet, StudentRow, VerifiedWork, VersionInUse } from "../../worker/protocol/class-sheet.ts"
+import { isUngraded } from "../../worker/grading/sheets/ungraded.ts"
 import { alignedLines, printableLines } from "./output.ts"
 import { groupBy } from "../../core/base/group.ts"
 import { sawMore } from "../../worker/grading/sheets/earlier-versions.ts"
@@ -23,8 +24,8 @@ export function classTable({
     labelOf(row),
     isFlagged(row) ? "flagged" : "ok",
     `${passedCount(row)}/${assignments.length}`,
-    ...assignments.map((column) => cellOf(workOf(row, column))),
-    `${row.total}%`,
+    ...assignments.map((column) => (isUngraded(row, column.id) ? "not graded" : cellOf(workOf(row, column)))),
+    row.total === null ? "-" : `${row.total}%`,
   ])
   const byStudent = (linesOf: (row: StudentRow) => readonly string[]): readonly string[] =>
     students.flatMap((row) => linesOf(row).map((line) => `${labelOf(row)}: ${line}`))

@@ -2,6 +2,7 @@ import { availableParallelism } from "node:os"
 import { formatDuration } from "../../core/base/duration.ts"
 import { seconds } from "../../core/base/time.ts"
 import {
+  asShown,
   diagnosedText,
   timeFactorText,
   goalCells,
@@ -37,7 +38,7 @@ export async function gradeFiles(
   })
   const csv = sheetCsv(grades)
   if (format === "json") console.log(sheetJson(scenario.name, grades))
-  else console.log(format === "csv" ? csv : table(grades))
+  else console.log(format === "csv" ? csv : table(grades.map(asShown)))
   if (out !== undefined) writeSpreadsheet(out, csv)
   else if (format === "csv" && /\P{ASCII}/u.test(csv))
     console.error("Excel will misread the non-ASCII text in this output. For a spreadsheet, use --out FILE.csv.")

@@ -190,7 +190,9 @@ test("a corrected check decides the points, and is noted with what the student s
 
 test("a run of another scenario is flagged, and so is a script that was edited in the recording @slow", async () => {
   const other = scenarioOf(examText.replace("quiz", "final").replace("'shop'", "'store'"))
-  expect((await graded(honest, other)).warnings).toEqual(['the recorded scenario ("quiz") differs from yours'])
+  const row = await graded(honest, other)
+  expect(row.warnings).toEqual(['the recorded scenario ("quiz") differs from yours'])
+  expect(sheetCsv([row])).toMatch(/,error,,,,.* was not graded: the recorded scenario/)
   const edited = await graded(JSON.stringify(honest.recording).replace('"points":5', '"points":9'))
   expect([edited.status, edited.points, edited.earlier]).toEqual(["flagged", 3, undefined])
 })

@@ -129,6 +129,7 @@ export function gradeRun(
       },
     }),
     ...(isUnexplained && { hadBrokenVersion: true }),
+    ...(!isSameScenario && { isOtherScenario: true }),
     ...(isUnfinished && { isUnfinished: true }),
     ...(sitting && { selfReported: selfReportedIn(sitting) }),
     ...extraTime,

@@ -107,14 +107,14 @@ describe("a lesson", () => {
       { points: 0, flags: [], steps: [{ id: "a", passed: false }] },
     ],
     [
-      "gets a note for a missing recording",
+      "is not graded without its recording",
       { clusters: [] },
-      { points: 0, flags: [], notes: containing("tasks a, b, because the recording is missing"), steps: [] },
+      { assignment: "l", error: expect.stringContaining("its recording is missing") },
     ],
     [
-      "is flagged for a damaged recording",
+      "is not graded if its recording is damaged",
       from({}),
-      { points: 0, flags: containing("tasks a, b, but the recording is damaged") },
+      { assignment: "l", error: expect.stringContaining("its recording is damaged") },
     ],
     [
       "cannot be graded from a newer release",
@@ -344,10 +344,11 @@ describe("a run", () => {
     })
   })
 
-  test("is not flagged for a malformed command in the instructor's drill", () => {
+  test("is not graded if the instructor's drill has a malformed command", () => {
     const timeline = [{ name: "look", at: "1s", do: { kubectl: "get pods --bogus" } }]
     expect(verified(run({ timeline }, {}), { timeline })).toEqual({
-      ignored: expect.stringContaining("until you correct it"),
+      assignment: "a",
+      error: expect.stringContaining("until you correct it"),
     })
   })
 })

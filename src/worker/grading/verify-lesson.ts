@@ -38,6 +38,10 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const pointsMax = tasks.length - namesOf(tasks, "excused").length
   const refuted = namesOf(tasks, "refuted")
   const isConfirmed = refuted.length + namesOf(tasks, "unrecorded").length === 0
+  // A claim without a recording is not refuted, so it does not lead to a 0.
+  const isDamaged = refuted.length > 0 && recordings.length < work.clusters.length
+  if (points === 0 && (isDamaged || namesOf(tasks, "unrecorded").length > 0))
+    throw new Error(`its recording is ${isDamaged ? "damaged" : "missing"}`)
   const differences = refuted.length > 0 ? recordings.flatMap((each) => lessonDifferences(lesson, each)) : []
   const lostToEngine = namesOf(tasks, "engineDiffers").length + (hasOtherEngine(recordings) ? refuted.length : 0)
   const score = {
@@ -222,7 +226,6 @@ const hasOtherEngine = (recordings: readonly LessonRecording[]): boolean =>
 
 function refutation(tasks: readonly string[], recordings: readonly LessonRecording[]): string {
   const claim = `the progress claims ${theTasks(tasks)}`
-  if (recordings.length === 0) return `${claim}, but the recording is damaged`
   return `${claim}, which the replay does not confirm${hasOtherEngine(recordings) ? " (it was recorded with another version of Orrery)" : ""}`
 }
 

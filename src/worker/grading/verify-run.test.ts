@@ -167,6 +167,7 @@ describe("the assignment of a run", () => {
 
   test("needs a scenario in the recording", () => {
     expect(verified(recorded(create("one")))).toEqual({
+      assignment: "spaces",
       error: "a recording could not be graded: no scenario was started in it",
     })
   })

@@ -99,7 +99,13 @@ export interface RunWork {
 }
 
 /** The response to a {@link VerifyRequest}. Work is `ignored` if it belongs to no assignment. */
-export type Verification = VerifiedWork | { readonly ignored: string } | { readonly error: string }
+export type Verification = VerifiedWork | { readonly ignored: string } | FailedVerification
+
+/** Work that could not be graded, and its assignment if that is known. */
+export interface FailedVerification {
+  readonly error: string
+  readonly assignment?: string | undefined
+}
 
 /** What a replay found of one student's work on one assignment. */
 export interface VerifiedWork extends Pick<GradedRun, "diagnosed" | "differences" | "recordedPoints" | "timeFactor"> {
@@ -171,8 +177,10 @@ export interface StudentRow {
   readonly work: readonly VerifiedWork[]
   /** The attempts that were counted, but whose runs are in none of the files. Each also has a flag or a note. */
   readonly attemptsWithoutRun?: readonly { readonly assignment: string; readonly attempt: number }[]
-  /** The weighted total, in percent. */
-  readonly total: number
+  /** The assignments that have no points because work for them could not be graded. A flag says why. */
+  readonly ungraded?: readonly string[]
+  /** The weighted total, in percent. Null if no work was graded, or if an assignment with a weight is `ungraded`. */
+  readonly total: number | null
   readonly flags: readonly string[]
   readonly notes: readonly string[]
 }

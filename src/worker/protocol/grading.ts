@@ -117,6 +117,8 @@ export interface GradedRun extends IncidentReport {
   readonly earlier?: EarlierVersion
   /** Set instead of `earlier` if that version does not run. */
   readonly hadBrokenVersion?: boolean
+  /** Set if the run is of no version of the scenario that it was graded against. */
+  readonly isOtherScenario?: true
   /** Set if the recording stops before the scenario ends. */
   readonly isUnfinished?: boolean
   /** Absent in the results of 0.1.0, in links, and outside exam mode. */

@@ -126,7 +126,27 @@ describe("added files", () => {
     expect(gradebookFile.getState()?.name).toBe(role === "gradebook" ? name : undefined)
   })
 
-  test("a scenario in a zip is not the instructor's", async () => {
+  const zipOf = (files: Record<string, string>): Uint8Array =>
+    writeZip(Object.entries(files).map(([name, text]) => [name, Buffer.from(text)]))
+  const built = { "dns/dns.yaml": `${scenario}\nmanifests: [app.yaml]`, "dns/app.yaml": "app" }
+
+  test("the builder's zip is the scenario, with its manifests", async () => {
+    expect(await add({ "dns.zip": zipOf(built), "ada.json": '{"points":10}' })).toMatchObject({
+      scenario: { manifests: { "app.yaml": "app" } },
+      grades: [{ file: "ada.json", points: 10 }],
+    })
+  })
+
+  test.each([
+    ["ada_12_3456_dns.zip", built],
+    ["class/dns.zip", built],
+    ["all.zip", { "ada_12_3456_dns.yaml": scenario }],
+    ["ada.zip", { ...built, "result.json": '{"epochMicros":0}' }],
+  ])("%s comes from students, although it has a scenario", async (name, files) => {
+    expect((await add({ [name]: zipOf(files) })).scenario).toBeUndefined()
+  })
+
+  test("a JSON file in a zip is not the instructor's scenario", async () => {
     const zip = writeZip(new Map([["a.json", Buffer.from('{"apiVersion":"v1","kind":"Scenario"}')]]))
     expect(await add({ "all.zip": zip })).toMatchObject({
       scenario: undefined,

@@ -2,6 +2,8 @@ import { accountOf } from "../../../worker/grading/sheets/accounts.ts"
 import { readAuthorFile } from "../../platform/author-files.ts"
 import { hasNoWork } from "../../../worker/grading/sheets/class-report.ts"
 import { gradeClass } from "../../../worker/grading/sheets/class-sheet.ts"
+import { isZipName } from "../../../core/base/zip.ts"
+import { hasRecording, isScenarioText, readScenarioZip } from "../../../worker/grading/sheets/scenario-zip.ts"
 import { gradeAll } from "../../../worker/grading/sheets/result-sheet.ts"
 import {
   isJunk,
@@ -75,11 +77,15 @@ export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): voi
   openGrading()
   regradeAfter(async () => {
     const read: Found[] = []
-    for await (const upload of uploads)
-      if (isGradebookName(upload.name)) await chooseGradebook(upload.file, upload.name)
+    const zipped: Source[] = []
+    for await (const upload of uploads) {
+      const ofScenario = await scenarioFilesIn(upload)
+      if (ofScenario) zipped.push(...ofScenario)
+      else if (isGradebookName(upload.name)) await chooseGradebook(upload.file, upload.name)
       else if (!isJunk(upload.name)) read.push(...(await readFile(upload)))
-    const sources = read.filter(isSourceFile)
-    const scenarios = sources.filter(({ text }) => /\bkind"?:\s*["']?Scenario\b/.test(text))
+    }
+    const sources = [...zipped, ...read.filter(isSourceFile)]
+    const scenarios = sources.filter(({ text }) => isScenarioText(text))
     const results = read.filter((each) => !isSourceFile(each))
     grading.setState((state) => ({
       files: { ...state.files, ...Object.fromEntries(sources.map(({ file, text }) => [file, text])) },
@@ -134,6 +140,17 @@ export const clearSheet = (): void =>
 /** A file in a folder, or with the name of an account, comes from a student. */
 const isGradebookName = (name: string): boolean => /^[^/]+\.csv$/i.test(name) && accountOf(name) === undefined
 
+type Source = Extract<Submission, { readonly text: string }>
+
+/** The files of the instructor's zip. Undefined for any other upload, and for a zip in a folder of submissions. */
+async function scenarioFilesIn({ name, file }: Upload): Promise<readonly Source[] | undefined> {
+  if (!isZipName(name) || name.includes("/") || sizeError(name, file.size) !== undefined) return undefined
+  // `readFile` reports a file that cannot be read.
+  const bytes = await file.arrayBuffer().catch(() => undefined)
+  const zip = bytes && readScenarioZip(name, new Uint8Array(bytes))
+  return zip?.files.map(([path, content]) => ({ file: `${name}/${path}`, text: readAuthorFile(path, content) }))
+}
+
 async function readFile({ name, file }: Upload): Promise<readonly Found[]> {
   const isOwn = accountOf(name) === undefined && (/\.ya?ml$/i.test(name) || !name.includes("/"))
   if (!isOwn && !mayHoldWork(name)) return [{ file: name, isOtherType: true }]
@@ -148,11 +165,11 @@ async function readFile({ name, file }: Upload): Promise<readonly Found[]> {
 }
 
 /** Whether a file is the instructor's scenario or manifest, in YAML or JSON. A student's submission never is. */
-const isSourceFile = (read: Found): read is Extract<Submission, { readonly text: string }> =>
+const isSourceFile = (read: Found): read is Source =>
   "text" in read &&
   accountOf(read.file) === undefined &&
   !/\.zip\//i.test(read.file) &&
-  (/\.ya?ml$/i.test(read.file) || (read.text.includes('"apiVersion"') && !read.text.includes('"epochMicros"')))
+  (/\.ya?ml$/i.test(read.file) || (read.text.includes('"apiVersion"') && !hasRecording(read.text)))
 
 /** Different students' files may have the same name. */
 const isSame = (a: Found, b: Found): boolean => a.file === b.file && JSON.stringify(a) === JSON.stringify(b)

@@ -8,6 +8,7 @@ import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
 import { dueText } from "../../../worker/grading/sheets/due.ts"
 import { sawMore } from "../../../worker/grading/sheets/earlier-versions.ts"
+import { isUngraded } from "../../../worker/grading/sheets/ungraded.ts"
 import { openRun } from "./viewed-run.ts"
 import { Diagnosed } from "./diagnosed.tsx"
 import { TimeFactorLabel } from "../../learning/course/extra-time-note.tsx"
@@ -69,7 +70,11 @@ export function ClassTable({ sheet }: { readonly sheet: Pick<ClassSheet, "assign
                   </button>
                 </th>
                 <td>
-                  <span className="px-2 font-semibold">{`${row.total}%`}</span>
+                  {row.total === null ? (
+                    <span className="px-2 whitespace-nowrap text-muted">{t("classSheet>noTotal")}</span>
+                  ) : (
+                    <span className="px-2 font-semibold">{`${row.total}%`}</span>
+                  )}
                 </td>
                 <td>
                   <span className="px-2">{passedCount(row)}</span>
@@ -78,6 +83,7 @@ export function ClassTable({ sheet }: { readonly sheet: Pick<ClassSheet, "assign
                   <td key={column.id}>
                     <Score
                       work={workOf(row, column)}
+                      isUngraded={isUngraded(row, column.id)}
                       isSelected={isSelected(row, column)}
                       onSelect={() => select({ row, column })}
                     />
@@ -135,12 +141,20 @@ function Terms({ column: { weight, due } }: { readonly column: Column }): ReactN
 
 interface ScoreProps {
   readonly work: VerifiedWork | undefined
+  readonly isUngraded: boolean
   readonly isSelected: boolean
   readonly onSelect: () => void
 }
 
-function Score({ work, isSelected, onSelect }: ScoreProps): ReactNode {
+function Score({ work, isUngraded, isSelected, onSelect }: ScoreProps): ReactNode {
   const t = useText()
+  if (isUngraded)
+    return (
+      <button type="button" className={`${button} whitespace-nowrap`} aria-pressed={isSelected} onClick={onSelect}>
+        {t("classSheet>ungraded")}
+        <FlagIcon />
+      </button>
+    )
   if (!work) return <span className="px-2 text-muted">–</span>
   const attempt = work.selfReported?.attempt ?? 1
   return (
@@ -182,6 +196,7 @@ function Details({ row, column }: Selection): ReactNode {
           })}
         </p>
       )}
+      {!work && row.ungraded && <p>{t("classSheet>ungradedAbout")}</p>}
       {work?.isUnconfirmed && <p>{t("classSheet>unconfirmed")}.</p>}
       {flags.map((flag) => (
         <p key={flag} className="text-failed first-letter:uppercase">

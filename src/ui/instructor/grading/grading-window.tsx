@@ -3,7 +3,7 @@ import { useStore } from "zustand"
 import { classCsv, classJson } from "../../../worker/grading/sheets/class-report.ts"
 import { forSpreadsheet } from "../../../worker/grading/sheets/csv.ts"
 import { isSubmission } from "../../../worker/grading/sheets/unpack.ts"
-import { sheetCsv, sheetJson } from "../../../worker/grading/sheets/result-sheet.ts"
+import { asShown, sheetCsv, sheetJson } from "../../../worker/grading/sheets/result-sheet.ts"
 import { drillsIn, loadLibrary, useLibrary } from "../../learning/course/library.ts"
 import { droppedFiles } from "../../tools/editor/files/import.ts"
 import { downloadText } from "../../platform/download.ts"
@@ -69,7 +69,7 @@ export function GradingWindow({ isOpen }: { readonly isOpen: boolean }): ReactNo
           {problems.join("\n")}
         </p>
       )}
-      {grades.length > 0 && <GradeTable grades={grades} />}
+      {grades.length > 0 && <GradeTable grades={grades.map(asShown)} />}
       {sheet && <ClassSheetView sheet={sheet} />}
       <ButtonRow>
         {report && !progress && (

@@ -2,6 +2,7 @@
 import type { ClassSheet, Column, StudentRow, VerifiedWork } from "../../protocol/class-sheet.ts"
 import { toCsv, type Cell } from "./csv.ts"
 import { diagnosedCell, selfReportedCells, selfReportedColumns } from "./result-sheet.ts"
+import { isUngraded } from "./ungraded.ts"
 
 export const workOf = ({ work }: StudentRow, { id }: Column): VerifiedWork | undefined =>
   work.find(({ assignment }) => assignment === id)
@@ -16,7 +17,8 @@ export const isFlagged = (row: StudentRow): boolean => remarksOf(row, "flags").l
 
 /** Whether no work matches an assignment, which suggests that the wrong course was used. */
 export const hasNoWork = ({ students }: ClassSheet): boolean =>
-  students.length > 0 && students.every(({ work, attemptsWithoutRun }) => work.length === 0 && !attemptsWithoutRun)
+  students.length > 0 &&
+  students.every(({ work, attemptsWithoutRun, ungraded }) => work.length === 0 && !attemptsWithoutRun && !ungraded)
 
 export const passedCount = ({ work }: StudentRow): number => work.filter(({ passed }) => passed).length
 
@@ -26,7 +28,7 @@ const laterFields: Readonly<Record<string, (work: VerifiedWork | undefined) => C
   timeFactor: (work) => work?.timeFactor ?? "",
 }
 
-/** One row for each student and each unreadable file. Work that was not handed in has empty cells, not zeros. */
+/** One row for each student and each unreadable file. Work that was not handed in or not graded has empty cells, not zeros. */
 export function classCsv({ assignments, students, unreadable }: ClassSheet): string {
   const groups = assignments.map((column) => ({
     column,
@@ -47,10 +49,10 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
     row.account?.id ?? "",
     isFlagged(row) ? "flagged" : "ok",
     passedCount(row),
-    ...groups.flatMap(({ column, fields }) => cellsOf(workOf(row, column)).slice(0, fields.length)),
+    ...groups.flatMap(({ column, fields }) => cellsOf(row, column).slice(0, fields.length)),
     remarksOf(row, "flags").join("; "),
     remarksOf(row, "notes").join("; "),
-    row.total,
+    row.total ?? "",
     ...later.map(({ cells }) => cells[i] ?? ""),
   ])
   const blank = ["passed", ...workColumns].map(() => "")
@@ -69,8 +71,9 @@ export function classCsv({ assignments, students, unreadable }: ClassSheet): str
   return toCsv([[...header, ...later.map(({ name }) => name)], ...rows, ...errors])
 }
 
-function cellsOf(work: VerifiedWork | undefined): readonly Cell[] {
-  if (!work) return ["", "", "", ...selfReportedCells(undefined)]
+function cellsOf(row: StudentRow, column: Column): readonly Cell[] {
+  const work = workOf(row, column)
+  if (!work) return ["", "", isUngraded(row, column.id) ? "not graded" : "", ...selfReportedCells(undefined)]
   const status = work.flags.length > 0 ? "flagged" : work.passed ? "passed" : "not passed"
   return [work.points, work.pointsMax, status, ...selfReportedCells(work.selfReported)]
 }

@@ -85,7 +85,7 @@ test("the CSV has a row for each student and unreadable file, with every flag", 
     "Ann,,,ok,1,,,,4,4,passed,2,60,1,5,,,50",
     "bob,,,ok,0,,,,0,4,not passed,,,,,,,0",
     'Cy,,,flagged,1,,,,1,4,flagged,,,,,"quiz: a; quiz: in a run that does not count, b","quiz: the best of 2 runs, of which 1 passed",12.5',
-    "Dee,,,flagged,0,,,,,,,,,,,broken,unassigned,0",
+    "Dee,,,flagged,0,,,not graded,,,not graded,,,,,broken,unassigned,",
     ",,,error,,,,,,,,,,,,x.zip: damaged,,",
   ])
   expect(classJson(sheet)).not.toContain("fingerprints")
@@ -241,4 +241,50 @@ test("an incident counts as diagnosed unless one of its runs has a wrong answer"
   // The last row is that of an unreadable file.
   const lines = classCsv(sheet).trim().split(/\r?\n/)
   expect(lines.map((line) => line.split(",").at(-1))).toEqual(["quiz:diagnosed", "yes", "no", "", ""])
+})
+
+const failed = { error: "the replay stopped", assignment: "quiz" }
+const lesson = work({ assignment: "week-1", points: 4 })
+
+test.each<[string, readonly Verification[], object]>([
+  ["a run fails", [lesson, failed], { ungraded: ["quiz"], total: null, work: [lesson] }],
+  [
+    "a run fails beside one without points",
+    [work({ points: 0 }), failed],
+    { ungraded: ["quiz"], total: null, work: [] },
+  ],
+  ["a run fails beside one with points", [work(), failed], { total: 12.5, flags: [failed.error] }],
+  ["a run of no known assignment fails", [lesson, { error: "damaged" }], { ungraded: ["quiz"], total: null }],
+  ["no run belongs to the course", [{ ignored: "unassigned" }], { total: null }],
+  ["a run earns nothing", [work({ points: 0 })], { total: 0 }],
+])("if %s, only graded work gives a 0", async (_, runs, expected) => {
+  expect((await sheetOf({ Ann: runs })).students).toMatchObject([expected])
+})
+
+test("without a syllabus, an assignment whose only run has failed gets a column", async () => {
+  const sheet = await sheetOf({ Ann: [failed] }, false)
+  expect(JSON.parse(classJson(sheet))).toMatchObject({ assignments: [{ id: "quiz" }], students: [{ total: null }] })
+})
+
+test.each([
+  [{ text: '{"kind": "OrreryHandIn", "vers' }, null],
+  [{ text: '{"kind": "ExamResult", "version": 2}' }, null],
+  [{ error: "the file is larger than 50 MB" }, null],
+  [{ text: '{"name": "my-project"}' }, 12.5],
+])("a student's second file %j leaves the total %s", async (second, total) => {
+  const files = [file("Ann", [{ id: "1" }], {}, "ann_12_345_a.json"), { file: "ann_12_346_b.json", ...second }]
+  const { students } = await gradeClass(
+    course,
+    files,
+    poolOf(() => work()),
+  )
+  expect(students).toMatchObject([{ total, flags: { length: total === null ? 1 : 0 } }])
+})
+
+test("a thread that dies leaves its run's assignment without a grade", async () => {
+  const pool = poolOf(() => {
+    throw new Error("out of memory")
+  })
+  const { students } = await gradeClass(course, [file("Ann", [{ id: "1", activity: "exam/quiz" }])], pool)
+  expect(students).toMatchObject([{ ungraded: ["quiz"], total: null }])
 })

@@ -3,6 +3,7 @@ import { normalizeStudent, withoutAccents } from "../../../core/base/student-nam
 import type {
   ClassSheet,
   Column,
+  FailedVerification,
   StudentRow,
   Verification,
   VerifiedWork,
@@ -15,11 +16,20 @@ import { withMissingRuns } from "./missing-runs.ts"
 import { runInPool, type Pool } from "./pool.ts"
 import { groupByStudent, type Student } from "./students.ts"
 import type { Found } from "./unpack.ts"
-import { drawsOf, lessonRequests, otherIncidents, otherTaskSets, runRequests, type GradedCourse } from "./requests.ts"
+import {
+  drawsOf,
+  failureOf,
+  lessonRequests,
+  otherIncidents,
+  otherTaskSets,
+  runRequests,
+  type GradedCourse,
+} from "./requests.ts"
 import { versionsInUse, withAccepted } from "./earlier-versions.ts"
 import { withSelfReported } from "./self-reported.ts"
-import { shareOf, totalPercent } from "../../../teaching/lessons/standing.ts"
+import { shareOf } from "../../../teaching/lessons/standing.ts"
 import { groupBy } from "../../../core/base/group.ts"
+import { withTotal } from "./ungraded.ts"
 import { replayNotes } from "./replay-notes.ts"
 import { timeFactorText } from "./result-sheet.ts"
 
@@ -36,7 +46,7 @@ export async function gradeClass(
     ...lessonRequests(course, student),
     ...runRequests(course, student, draws),
   ])
-  const responses = await runInPool(requests.flat(), pool, (error) => ({ error }))
+  const responses = await runInPool(requests.flat(), pool, failureOf)
   let next = 0
   const verified = students.map((student, i) => ({
     student,
@@ -44,7 +54,7 @@ export async function gradeClass(
   }))
 
   const allWork = verified.map(({ all }) => all.filter(isWork))
-  const handedIn = new Set(allWork.flat().map(({ assignment }) => assignment))
+  const handedIn = new Set(responses.flatMap((each) => ("ignored" in each ? [] : (each.assignment ?? []))))
   const columns = [...course.assignments, otherIncidents, otherTaskSets]
     .filter(({ id }, index) => handedIn.has(id) || (course.hasSyllabus && index < course.assignments.length))
     .map(({ id, kind, title, weight, due }): Column => ({ id, kind, title, weight, due }))
@@ -81,6 +91,8 @@ interface Verified {
 }
 
 const isWork = (verification: Verification): verification is VerifiedWork => "points" in verification
+
+const isFailure = (verification: Verification): verification is FailedVerification => "error" in verification
 
 const nameOf = ({ name, account }: Student): string => labelOf({ student: name, account })
 
@@ -125,18 +137,18 @@ function rowOf(
   }
   const ignored = new Set(all.flatMap((each) => ("ignored" in each ? [each.ignored] : [])))
   const best = new Map(columns.map(({ id }) => [id, bestOf(attemptsAt(id))]))
-  let row: StudentRow = {
+  const errors = all.filter(isFailure)
+  let row: Omit<StudentRow, "total"> = {
     student: name,
     account,
     files,
     work: columns.flatMap(({ id }) => best.get(id) ?? []),
-    total: totalPercent(columns, ({ id }) => best.get(id)),
-    flags: [...flags, ...all.flatMap((each) => ("error" in each ? [each.error] : []))],
+    flags: [...flags, ...errors.map(({ error }) => error)],
     notes: [...notes, ...ignored],
   }
   for (const assignment of assignments)
     if (assignment.kind !== "lesson") row = withMissingRuns(row, assignment, student, runsOf(assignment.id))
-  return row
+  return withTotal(row, columns, [...errors, ...(row.attemptsWithoutRun ?? []), ...(student.hasUnreadWork ? [{}] : [])])
 }
 
 /** An unedited run under the student's own name counts before any other, and then the one with the best result. */

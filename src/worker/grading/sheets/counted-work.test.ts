@@ -38,6 +38,7 @@ const count = (terms: Terms, all: readonly VerifiedWork[], runs: readonly RunRec
       results: new Map(),
       runs,
       clusters: [],
+      hasUnreadWork: false,
       flags: [],
       notes: [],
     },

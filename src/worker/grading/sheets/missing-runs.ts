@@ -26,11 +26,11 @@ const listedMax = 10
 
 /** Adds a flag for each missing run that may have cost the student points, and a note for each other. */
 export function withMissingRuns(
-  row: StudentRow,
+  row: Omit<StudentRow, "total">,
   assignment: RunAssignment,
   student: Student,
   verified: readonly VerifiedWork[],
-): StudentRow {
+): Omit<StudentRow, "total"> {
   const history = handedInHistory(assignment, student, verified)
   const draw = drawOf(assignment, student.name)
   const handedIn = new Set(student.clusters.map(({ cluster }) => attemptStartIn(cluster)))

@@ -49,6 +49,7 @@ const ann = (fields: Partial<Student>, ...clusters: readonly HandedInCluster[]):
   results: new Map(),
   runs: [],
   clusters: clusters.map((cluster) => ({ cluster, name: "Ann" })),
+  hasUnreadWork: false,
   flags: [],
   notes: [],
   ...fields,

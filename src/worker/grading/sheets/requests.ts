@@ -8,6 +8,7 @@ import type {
   AttemptInputs,
   Candidate,
   Column,
+  FailedVerification,
   HandedInCluster,
   LessonWork,
   VerifyRequest,
@@ -38,6 +39,13 @@ export const otherTaskSets: Column = { id: "other exams", kind: "exam", title: "
 
 /** A request is made only when a thread is free for it, because drawing a large class's exams takes long. */
 export type PendingRequest = () => Promise<VerifyRequest>
+
+/** A run that was offered several assignments may belong to any. */
+export function failureOf(error: string, request: VerifyRequest): FailedVerification {
+  if ("record" in request) return { error, assignment: request.assignment }
+  const [only, other] = request.candidates
+  return only && !other ? { error, assignment: only.assignment } : { error }
+}
 
 /** A page that has imported a lesson may know it by another name than its id. */
 export const recordOf = ({ lessons }: Student, { id, name }: LessonAssignment): LessonRecord | undefined =>

@@ -126,6 +126,16 @@ export function notesOf(grade: Grade): readonly string[] {
   ]
 }
 
+/**
+ * A row as people and spreadsheets get it. A run of another scenario that earns nothing in this one has not been graded.
+ * The JSON keeps the fields of its replay, which programs read.
+ */
+export function asShown(grade: Grade): Grade {
+  if (grade.status === "error" || !grade.isOtherScenario || grade.points > 0) return grade
+  const owner = grade.student === "" ? "this run" : `the run of ${grade.student}`
+  return { file: grade.file, status: "error", error: `${owner} was not graded: ${grade.warnings[0]}` }
+}
+
 /** The names of the goals that are the columns of a sheet. Versions of a scenario may have different goals. */
 export const goalColumns = (grades: readonly Grade[]): readonly string[] => [
   ...new Set(grades.flatMap((grade) => (grade.status === "error" ? [] : grade.goals.map(({ name }) => name)))),
@@ -140,7 +150,8 @@ export const sheetJson = (scenario: string, grades: readonly Grade[]): string =>
   JSON.stringify({ scenario, results: grades.map((grade) => ({ ...grade, run: undefined })) }, null, 2)
 
 /** The sheet as CSV. A file that could not be graded has empty cells, not zeros. */
-export function sheetCsv(grades: readonly Grade[]): string {
+export function sheetCsv(all: readonly Grade[]): string {
+  const grades = all.map(asShown)
   const columns = goalColumns(grades)
   const goals = columns.map((name) => `goal:${name}`)
   const scores = ["verdict", "points", "pointsMax", ...goals, "seconds", "hints", "hintCost", "forbidden", "seed"]

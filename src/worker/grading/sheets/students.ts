@@ -11,9 +11,10 @@ import {
 } from "../../../teaching/lessons/progress.ts"
 import type { Account, ClassSheet, HandedInCluster, RunRecord } from "../../protocol/class-sheet.ts"
 import { accountOf } from "./accounts.ts"
-import { readStudentFile, type StudentFile } from "./hand-in.ts"
+import { isHandIn, readStudentFile, type StudentFile } from "./hand-in.ts"
 import type { Found } from "./unpack.ts"
 import { mergeRunRecords } from "./run-records.ts"
+import { hasRecording } from "./scenario-zip.ts"
 import { continues } from "./runs.ts"
 
 /** Everything that one student has handed in. Of several files, the furthest progress and the furthest save of a run count. */
@@ -27,6 +28,8 @@ export interface Student {
   readonly runs: readonly RunRecord[]
   /** Each with the name on its file. */
   readonly clusters: readonly { readonly cluster: HandedInCluster; readonly name: string }[]
+  /** Whether a file that may have their work could not be read. A flag names it. */
+  readonly hasUnreadWork: boolean
   readonly flags: readonly string[]
   readonly notes: readonly string[]
 }
@@ -36,21 +39,25 @@ interface Entry {
   readonly account: ReturnType<typeof accountOf>
   /** Undefined for a file of another type. */
   readonly read: Result<StudentFile> | undefined
+  /** Whether it could not be read, and may have work for this course. A student's other files, such as code, do not. */
+  readonly isLost: boolean
 }
 
 /** "" for a file that could not be read. */
 const nameIn = ({ read }: Entry): string => (read?.ok ? normalizeStudent(read.value.student) : "")
 
-function readFileOf(course: string | undefined, text: string): Result<StudentFile> {
+function readText(text: string, course: string | undefined): Pick<Entry, "read" | "isLost"> {
   const read = readStudentFile(text)
-  const isOfOther = read.ok && course !== undefined && ![course, ""].includes(read.value.course)
-  return isOfOther ? refusal(`it was handed in for the course ${read.value.course}, not for ${course}`) : read
+  if (!read.ok) return { read, isLost: isHandIn(text) || text.includes('"ExamResult"') || hasRecording(text) }
+  if (course === undefined || [course, ""].includes(read.value.course)) return { read, isLost: false }
+  return { read: refusal(`it was handed in for the course ${read.value.course}, not for ${course}`), isLost: false }
 }
 
 function readEntry(found: Found, course: string | undefined): Entry {
   const entry = { file: found.file, account: accountOf(found.file) }
-  if ("text" in found) return { ...entry, read: readFileOf(course, found.text) }
-  return { ...entry, read: "error" in found ? { ok: false, error: found.error } : undefined }
+  if ("text" in found) return { ...entry, ...readText(found.text, course) }
+  if ("error" in found) return { ...entry, read: refusal(found.error), isLost: true }
+  return { ...entry, read: undefined, isLost: false }
 }
 
 /** Groups files by the account that submitted them, and files without one by the name in them. */
@@ -124,7 +131,11 @@ function merge(entries: readonly Entry[]): Student {
     .flatMap(({ read }) => (read?.ok ? [read.value] : []))
     .toSorted((a, b) => a.createdAt - b.createdAt)
   const progress = files.reduce((all, file) => mergeProgress(file.progress, all), noProgress)
-  const errors = entries.flatMap(({ file, read }) => (read?.ok === false ? [`${baseName(file)}: ${read.error}`] : []))
+  const errorOf = ({ file, read }: Entry): readonly string[] =>
+    read?.ok === false ? [`${baseName(file)}: ${read.error}`] : []
+  const isUnreadWork = ({ isLost }: Entry): boolean => isLost || files.length === 0
+  const errors = entries.filter(isUnreadWork).flatMap(errorOf)
+  const harmlessErrors = entries.filter((entry) => !isUnreadWork(entry)).flatMap(errorOf)
   const otherTypes = entries.filter(({ read }) => !read).map(({ file }) => baseName(file))
   const names = [...new Map(files.map(({ student }) => [normalizeStudent(student), `"${student}"`])).values()]
   const isOnePerson = new Set(names.map(withoutAccents)).size === 1
@@ -143,13 +154,14 @@ function merge(entries: readonly Entry[]): Student {
     results: new Map(Object.entries(progress.scenarios)),
     runs: mergeRunRecords(...files.map(({ runs }) => runs)),
     clusters: furthestSaves(files),
+    hasUnreadWork: entries.some(isUnreadWork),
     flags: [
-      ...(files.length === 0 ? firstFew(errors) : []),
+      ...firstFew(errors),
       ...(files.length + errors.length === 0 ? [`no hand-in file, only ${firstFew(otherTypes).join(", ")}`] : []),
       ...(isOnePerson ? [] : severalNames),
       ...(files.at(-1)?.problems ?? []).map((problem) => `part of the file is invalid: ${problem}`),
     ],
-    notes: [...(files.length > 0 ? firstFew(errors) : []), ...(isOnePerson ? severalNames : [])],
+    notes: [...firstFew(harmlessErrors), ...(isOnePerson ? severalNames : [])],
   }
 }
 

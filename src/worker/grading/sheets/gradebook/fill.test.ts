@@ -45,7 +45,10 @@ test.each(["spaces", totalSource])("%s is written for work without points, but n
   const sam = { ...row("Sam Lee"), total: 0 }
   const work = sam.work.map((each) => ({ ...each, points: 0 }))
   expect(fill(withCell(""), [{ ...sam, work }], source)).toMatchObject({ text: withCell("0.00"), grades: 1 })
-  expect(fill(withCell("1"), [{ ...sam, work: [] }], source)).toMatchObject({ text: withCell("1"), grades: 0 })
+  expect(fill(withCell("1"), [{ ...sam, work: [], total: null }], source)).toMatchObject({
+    text: withCell("1"),
+    grades: 0,
+  })
 })
 
 test.each([
@@ -214,4 +217,10 @@ test.each([
   [Buffer.from("Student,ID,Section\nBo,1,A"), "no column for points"],
 ])("a file that cannot be filled in says why (%#)", (bytes, error) => {
   expect(readGradebook(bytes)).toMatchObject({ error: expect.stringContaining(error) })
+})
+
+test.each(["spaces", totalSource])("the cell for %s is kept and reported if the work could not be graded", (source) => {
+  const file = "Student,ID,Section,Namespaces (1)\nPoints Possible,,,3\nSam Lee,12,A,1\n"
+  const sam = { ...row("Sam Lee", undefined, "other"), ungraded: ["spaces"], total: null }
+  expect(fill(file, [sam], source)).toMatchObject({ text: file, report: { ungraded: ["Sam Lee, Namespaces (1)"] } })
 })

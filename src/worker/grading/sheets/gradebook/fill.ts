@@ -3,6 +3,7 @@ import { shareOf } from "../../../../teaching/lessons/standing.ts"
 import type { ClassSheet, StudentRow } from "../../../protocol/class-sheet.ts"
 import { isFlagged } from "../class-report.ts"
 import { labelOf } from "../class-sheet.ts"
+import { isUngraded } from "../ungraded.ts"
 import { totalSource } from "./columns.ts"
 import type { Gradebook, GradeColumn, ListedStudent } from "./formats.ts"
 import { importable } from "./importable.ts"
@@ -23,6 +24,7 @@ export const reportParts = [
   "onlyInGradebook",
   "replaced",
   "kept",
+  "ungraded",
   "flagged",
   "importing",
 ] as const
@@ -39,9 +41,9 @@ export interface FilledGradebook {
 
 export const filledNameOf = (file: string): string => `${file.replace(/\.(csv|tsv|txt)$/i, "")}-filled.csv`
 
-/** Undefined for work that was not handed in, which may not be due yet. */
+/** Undefined for work that was not handed in, which may not be due yet, and for work that could not be graded. */
 function shareFor({ work, total }: StudentRow, source: string): number | undefined {
-  if (source === totalSource) return work.length > 0 ? total / 100 : undefined
+  if (source === totalSource) return total === null ? undefined : total / 100
   const own = work.find(({ assignment }) => assignment === source)
   return own && shareOf(own)
 }
@@ -57,17 +59,19 @@ export function fillGradebook(
 ): FilledGradebook {
   const matches = matchStudents(sheet.students, gradebook, pairings)
   const rows = gradebook.table.rows.map((row) => [...row])
-  const [replaced, kept]: [string[], string[]] = [[], []]
+  const [replaced, kept, ungraded]: [string[], string[], string[]] = [[], [], []]
   const written: StudentRow[] = []
   for (const { graded, listed } of matches)
     for (const { source, column, pointsMax } of targets) {
       const [cells, share] = [listed && rows[listed.row], shareFor(graded, source)]
-      if (!listed || !cells || share === undefined) continue
+      if (!listed || !cells) continue
+      const place = `${listed.name}, ${column.heading}`
+      if (source === totalSource ? graded.total === null : isUngraded(graded, source)) ungraded.push(place)
+      if (share === undefined) continue
       const before = cells[column.index]?.trim() ?? ""
       const points = Math.round(share * pointsMax * 100) / 100
       // Both platforms read a point in every language, so it is safe where the file's grades do not decide.
       const grade = points.toFixed(2).replace(".", column.decimalSeparator ?? ".")
-      const place = `${listed.name}, ${column.heading}`
       if (listed.isLocked || isExempt(before)) {
         kept.push(`${place}: ${listed.isLocked ? "locked" : before}, instead of ${grade}`)
         continue
@@ -86,7 +90,7 @@ export function fillGradebook(
     grades: written.length,
     students: students.length,
     matches,
-    report: { ...unmatched(matches, gradebook), replaced, kept, flagged, importing: notes },
+    report: { ...unmatched(matches, gradebook), replaced, kept, ungraded, flagged, importing: notes },
   }
 }
 

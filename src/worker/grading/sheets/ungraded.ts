@@ -1,0 +1,37 @@
+// Work that could not be graded is not a 0, so it has no points, and its student has no total.
+import { shareOf, totalPercent } from "../../../teaching/lessons/standing.ts"
+import type { Column, StudentRow } from "../../protocol/class-sheet.ts"
+
+/** Something that a student did, and that could not be graded. */
+export interface Failure {
+  /** Undefined if it may belong to any, as a file that cannot be read does. */
+  readonly assignment?: string | undefined
+}
+
+/**
+ * Completes a row with its total, and with the assignments that these failures leave without a grade. Points from other
+ * work on the same assignment stand. A 0 does not, because the work that failed may be better.
+ */
+export function withTotal(
+  row: Omit<StudentRow, "total">,
+  columns: readonly Column[],
+  failures: readonly Failure[],
+): StudentRow {
+  const hasPoints = (id: string): boolean => row.work.some((work) => work.assignment === id && shareOf(work) > 0)
+  const open = columns.filter(({ id }) => !hasPoints(id) && failures.some(({ assignment = id }) => assignment === id))
+  const ungraded = open.map(({ id }) => id)
+  const work = row.work.filter(({ assignment }) => !ungraded.includes(assignment))
+  const keptFlags = row.work
+    .filter((each) => !work.includes(each))
+    .flatMap(({ assignment, flags }) => flags.map((flag) => `${assignment}: ${flag}`))
+  const isKnown = work.length > 0 && open.every(({ weight }) => weight === 0)
+  return {
+    ...row,
+    work,
+    total: isKnown ? totalPercent(columns, ({ id }) => work.find(({ assignment }) => assignment === id)) : null,
+    flags: [...row.flags, ...keptFlags],
+    ...(ungraded.length > 0 && { ungraded }),
+  }
+}
+
+export const isUngraded = ({ ungraded = [] }: StudentRow, id: string): boolean => ungraded.includes(id)
