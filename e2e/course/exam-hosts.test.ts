@@ -28,8 +28,46 @@ test("root cannot log in", () => {
 })
 
 test("sudo cannot change the directory, because cd is no program", () => {
-  const output = "sudo: cd: command not found\n"
+  const output = `sudo: cd: command not found
+sudo: "cd" is a shell built-in command, it cannot be run directly.
+sudo: the -s option may be used to run a privileged shell.
+sudo: the -D option may be used to run a command in a specific directory.
+`
   expect(terminalAfter("ssh node-1").run("sudo cd /root")).toEqual({ code: 1, output })
+})
+
+test.each([
+  ["node-1", "sudo k get nodes", "k"],
+  ["client", "sudo -E A=1 k get nodes", "k"],
+  ["node-1", "sudo sytemctl status", "sytemctl"],
+])("on %s, %s finds no program", (host, command, name) => {
+  const output = `sudo: ${name}: command not found\n`
+  expect(terminalAfter(`ssh ${host}`).run(command)).toEqual({ code: 1, output })
+})
+
+test.each([
+  "sudo A=1 printenv A",
+  "sudo true",
+  "sudo sleep 1",
+  "sudo /usr/bin/id",
+  "sudo kubectl version --client",
+  "sudo mine",
+])("%s finds its program", (command) => {
+  const script = "echo true | sudo tee /usr/local/bin/mine; sudo chmod +x /usr/local/bin/mine"
+  expect(terminalAfter("ssh node-1", script).run(command).code).toBe(0)
+})
+
+test("ssh writes a file of many lines with as many events as a file of one", () => {
+  const [one, many] = [1, 2_000].map((count) => {
+    const cluster = start.fork()
+    let events = 0
+    cluster.kernel.observer = { handled: () => void events++ }
+    const line = "ssh node-1 'cat > /tmp/file; wc -l < /tmp/file'"
+    expect(cluster.command(line, { stdin: "# comment\n".repeat(count) }).output).toBe(`${count}\n`)
+    return events
+  })
+  expect(one).toBeGreaterThan(0)
+  expect(many).toBe(one)
 })
 
 test("sudo !! says that it is not simulated", () => {

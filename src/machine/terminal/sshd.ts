@@ -71,7 +71,9 @@ function receive(terminal: Terminal, name: string, item: ExecUp | SshEdited, ent
     update(terminal, name, { pending: [], partialLine: "" })
     return session.busy ? enter({ type: "terminal/interrupt", run: name }) : prompt(terminal, name)
   }
-  const lines = item.type === "eof" ? [null] : linesOf(item.text)
+  // Input that can hold no further commands stays whole, as in a pipe. Line by line, `cat > FILE` takes quadratic time.
+  const isOnlyInput = session.isLast && !session.tty
+  const lines = item.type === "eof" ? [null] : isOnlyInput ? [item.text] : linesOf(item.text)
   if (terminal.state.runs.has(name)) return lines.forEach((line) => enter(typedFor(name, line)))
   if (session.pending.length + lines.length > pendingMax) {
     send(terminal, name, { type: "out", text: `more than ${pendingMax} lines of commands at once are not simulated\n` })

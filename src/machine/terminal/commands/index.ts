@@ -6,7 +6,7 @@ import { processCommandNames } from "../../processes/run.ts"
 import { findScript, lookupCommands, unsimulatedBuiltins } from "../../shell/commands/lookup.ts"
 import { realPrograms } from "../../shell/commands/system-programs.on-demand.ts"
 import { scp } from "../network/scp.ts"
-import { sudo } from "./sudo.ts"
+import { sudoWith } from "./sudo.ts"
 import { builtinNames } from "../../shell/index.ts"
 import type { TerminalCommandContext, Machine, TerminalCommand, TerminalCommandResult } from "../machine.ts"
 import { helpWith, history } from "./help.ts"
@@ -57,7 +57,7 @@ const terminalCommands: Readonly<Record<string, TerminalCommand>> = {
   openssl,
   scp,
   shuf,
-  sudo,
+  sudo: sudoWith(isUnknown),
   truncate,
   watch,
   history,
@@ -118,10 +118,7 @@ export function runCommand(
   if (command) return command(args, ctx)
   const installed = name.includes("/") ? undefined : findScript(name, ctx)
   if (installed) return runScript(installed.text, [installed.path, ...args])
-  const why =
-    ownIn((isExamHost(ctx.context) && ctx.machine.absentInExam) || ctx.machine.absent, name) ??
-    ownIn(unsimulatedCommands, name) ??
-    (isOnRealMachine(name) ? "not simulated" : undefined)
+  const why = hintOn(name, ctx) ?? (isOnRealMachine(name) ? "not simulated" : undefined)
   if (why !== undefined) return done(127, "", `bash: ${name}: ${why}\n`)
   if (!name.includes("/")) return undefined
   const text = ctx.files.read(name)
@@ -134,6 +131,16 @@ export function runCommand(
   if (ctx.files.permissions?.allows(name, "execute") === false)
     return done(126, "", `bash: ${name}: Permission denied\n`)
   return runScript(text, [name, ...args])
+}
+
+/** Why a command that people expect is missing here, or what to use instead. */
+const hintOn = (name: string, { context, machine }: TerminalCommandContext): string | undefined =>
+  ownIn((isExamHost(context) && machine.absentInExam) || machine.absent, name) ?? ownIn(unsimulatedCommands, name)
+
+/** Whether a new shell would have nothing to say about a name but "command not found". */
+function isUnknown(name: string, ctx: TerminalCommandContext): boolean {
+  const isOfShell = builtinNames.includes(name) || processCommandNames.includes(name)
+  return !isOfShell && !isProgram(name, ctx) && !findScript(name, ctx) && hintOn(name, ctx) === undefined
 }
 
 function runScript(text: string, parameters: readonly string[]): TerminalCommandResult {

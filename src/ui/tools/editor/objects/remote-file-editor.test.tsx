@@ -72,6 +72,19 @@ describe("the editor of a machine's file", () => {
     expect(editor().value).toBe("mine")
   })
 
+  test("sees no conflict in the learner's own save, even if they go on typing", async () => {
+    await open("a")
+    write("mine")
+    await press(/^Save/)
+    write("mine too")
+    for (const text of ["", "mi", "mine"]) {
+      await setDisk(text)
+      expect(notices()).toEqual([])
+    }
+    await setDisk("mi")
+    expect(notices()).toEqual([expect.stringContaining("has changed since")])
+  })
+
   test("says that the file does not exist", async () => {
     await open(undefined)
     expect([isSaved(), notices()]).toEqual([false, [expect.stringContaining("does not exist")]])

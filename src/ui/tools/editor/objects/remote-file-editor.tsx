@@ -28,12 +28,13 @@ export function RemoteFileEditor({ id, file }: Props): ReactNode {
   const store = useOwnDraft({ text: kept ?? onDisk?.text ?? "", path, at, host }, keep)
   const isSaved = onDisk?.text !== undefined && (kept ?? onDisk.text) === onDisk.text
   const [base, setBase] = useState<string>()
-  if (isSaved && base !== onDisk.text) setBase(onDisk.text)
+  const [saved, setSaved] = useState<string>()
+  const isOwnText = isSaved || (saved !== undefined && onDisk?.text === saved)
+  if (isOwnText && base !== onDisk?.text) setBase(onDisk?.text)
   useEffect(() => {
     if (isSaved && kept !== undefined) keep(undefined)
     setDraftInCluster(isSaved, store)
   }, [isSaved, kept, keep, store])
-  const [saved, setSaved] = useState<string>()
   // If a rewind or a command replaces what the learner has saved, "Undo reset" brings it back.
   const written = useRef<string>(undefined)
   useEffect(() => {
@@ -46,7 +47,9 @@ export function RemoteFileEditor({ id, file }: Props): ReactNode {
     setSaved(store.getState().text)
     void saveOn(file, store)
   }
-  const hasChangedSince = !isSaved && base !== undefined && base !== onDisk.text
+  // A save empties the file before it fills it.
+  const isBeingSaved = base !== saved && saved?.startsWith(onDisk.text ?? "") === true
+  const hasChangedSince = !isOwnText && !isBeingSaved && base !== undefined && base !== onDisk.text
   const notice = onDisk.text === undefined ? "editor>file>missing" : hasChangedSince ? "editor>file>changed" : undefined
   return (
     <>
