@@ -85,7 +85,7 @@ test("edited progress, an edited goal and a missing recording earn nothing @slow
   expect(summaryOf(sheet)).toEqual({
     A: ["spaces 1/2", unconfirmed],
     B: ["spaces 1/2", unconfirmed],
-    C: ["spaces 0/2"],
+    C: ['"spaces" could not be graded: its recording is missing'],
   })
   expect(sheet.stuck).toEqual([])
 })

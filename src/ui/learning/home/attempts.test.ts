@@ -106,7 +106,8 @@ test("leaving a cluster or the log out of the file gains nothing", async () => {
   const last = courseWith("path: drill.yaml, attempts: 2, counts: last")
   const file = fileOf(last, [one, two])
   const withoutLast = await rowOf(last, { ...file, clusters: file.clusters.slice(0, 1) })
-  expect(withoutLast).toMatchObject({ work: [{ points: 0 }], notes: [expect.stringContaining("home shows 1 of 3")] })
+  expect(withoutLast).toMatchObject({ work: [], ungraded: ["drill"], total: null })
+  expect(withoutLast.notes.join()).toContain("home shows 1 of 3")
   const plain = courseWith("path: drill.yaml")
   expect(await rowOf(plain, { ...fileOf(plain, debriefed.slice(1)), runs: [] })).toMatchObject({
     work: [{ points: 0 }],
@@ -137,8 +138,16 @@ describe("an attempt that was counted, but has no run", () => {
   })
 
   test.each([
-    ["the next run was practice", 1, interrupted, two, 0, "flags"],
-    ["only the number of the next run tells of it", 1, undefined, two, 0, "flags"],
+    ["the next run was practice", interrupted],
+    ["only the number of the next run tells of it", undefined],
+  ])("leaves the item without a grade if %s", async (_, record) => {
+    const library = courseWith("path: drill.yaml, attempts: 1")
+    const row = await rowOf(library, fileWith(library, record, two))
+    expect(row).toMatchObject({ work: [], ungraded: ["drill"], total: null, flags: [expect.stringContaining(missing)] })
+    expect(row.notes.join()).toContain("a run with 1 of 3 does not count")
+  })
+
+  test.each([
     ["the other attempt left points open", 2, interrupted, two, 1, "flags"],
     ["it had earned more", 2, one.record, two, 1, "flags"],
     ["another attempt has all points", 3, interrupted, take(2, "ab"), 3, "notes"],

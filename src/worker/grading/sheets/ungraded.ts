@@ -21,15 +21,18 @@ export function withTotal(
   const open = columns.filter(({ id }) => !hasPoints(id) && failures.some(({ assignment = id }) => assignment === id))
   const ungraded = open.map(({ id }) => id)
   const work = row.work.filter(({ assignment }) => !ungraded.includes(assignment))
-  const keptFlags = row.work
-    .filter((each) => !work.includes(each))
-    .flatMap(({ assignment, flags }) => flags.map((flag) => `${assignment}: ${flag}`))
+  const withheld = row.work.filter((each) => !work.includes(each))
+  const remarks = (type: "flags" | "notes"): readonly string[] => [
+    ...row[type],
+    ...withheld.flatMap((each) => each[type].map((text) => `${each.assignment}: ${text}`)),
+  ]
   const isKnown = work.length > 0 && open.every(({ weight }) => weight === 0)
   return {
     ...row,
     work,
     total: isKnown ? totalPercent(columns, ({ id }) => work.find(({ assignment }) => assignment === id)) : null,
-    flags: [...row.flags, ...keptFlags],
+    flags: remarks("flags"),
+    notes: remarks("notes"),
     ...(ungraded.length > 0 && { ungraded }),
   }
 }

@@ -26,7 +26,7 @@ async function submitted(rules: JsonObject, line: string): Promise<(question: Go
   const page = await new FakePage(1).boot(1, { profile: 3, nodes: 1 })
   const student = "exam" in rules ? { student: "A" } : {}
   page.send({ type: "play", input: { type: "play/start", script: { minutes: 10, tasks, ...rules }, ...student } })
-  page.send({ type: "pace", playing: true, speed: 100 })
+  page.send({ type: "pace", playing: true, speed: 100, confirmed: "spendTime" })
   await page.advance(60, 20)
   page.send({ type: "run", run: "r", line, follow: false })
   await page.advance(60, 20)
