@@ -85,7 +85,7 @@ test.each([
   const { topology, script, seed } = scenario
   const page = await new FakePage(1).boot(topology.seed, topology as unknown as JsonObject)
   page.send({ type: "play", input: { type: "play/start", script, seed, ...(student && { student }) } })
-  page.send({ type: "pace", playing: true, speed: 100 })
+  page.send({ type: "pace", playing: true, speed: 100, confirmed: "spendTime" })
   await page.advance(200, 20)
   page.send({ type: "run", run: "r", line: "kubectl create ns lab", follow: false })
   page.send({ type: "play", input: { type: "play/submit" } })
