@@ -61,7 +61,7 @@ test("ssh writes a file of many lines with as many events as a file of one", () 
   const [one, many] = [1, 2_000].map((count) => {
     const cluster = start.fork()
     let events = 0
-    cluster.kernel.observer = { handled: () => void events++ }
+    cluster.kernel.observer = { handled: () => (events += 1) }
     const line = "ssh node-1 'cat > /tmp/file; wc -l < /tmp/file'"
     expect(cluster.command(line, { stdin: "# comment\n".repeat(count) }).output).toBe(`${count}\n`)
     return events
