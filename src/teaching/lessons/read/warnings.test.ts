@@ -1,7 +1,6 @@
 import { expect, it } from "vitest"
 import { lessonFileWarnings } from "./warnings.ts"
 
-const lessonWarnings = (text: string) => lessonFileWarnings({ "lesson.md": text })
 const lesson = (cluster: string) => `---\nid: a\ntitle: A\nminutes: 5\n${cluster}\n---\nText.\n`
 
 it("warns of Markdown that is not rendered, in every translation, but not in the front matter", () => {

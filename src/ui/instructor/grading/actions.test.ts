@@ -41,7 +41,7 @@ vi.mock("../../cluster/saving/current-cluster.ts", () => ({
 }))
 vi.mock("../../view-state/settings.ts", () => ({ closePane: (pane: string) => (page.closedPane = pane) }))
 vi.mock("../../learning/course/library.ts", () => ({
-  bundleOf: async (path: string) => (path === "dns" ? { "dns.yaml": scenario } : undefined),
+  writtenBundleOf: async (path: string) => (path === "dns" ? { "dns.yaml": scenario } : undefined),
   library: { getState: () => ({ error: "not found" }) },
 }))
 vi.mock("../../platform/site-data.ts", () => ({
