@@ -11,7 +11,8 @@ function startThread<Request, Response>(): Grader<Request, Response> {
     grade: (request) =>
       new Promise((resolve, reject) => {
         worker.onmessage = ({ data }: MessageEvent<Response>) => resolve(data)
-        worker.onerror = ({ message }) => reject(new Error(message))
+        // A worker that fails to load gives no message.
+        worker.onerror = ({ message }) => reject(new Error(message || "the simulator could not be loaded"))
         worker.postMessage(request)
       }),
     close: () => worker.terminate(),
