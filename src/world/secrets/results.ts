@@ -48,7 +48,7 @@ function logsRefusedLogin({ metadata, spec }: Pod, kernel: Kernel): boolean {
   const host = kernel.hosts.find((each) => each.spec.name === spec.nodeName)
   if (!host || metadata.namespace === "kube-system") return false
   return spec.containers
-    .flatMap(({ name }) => containerLog(host, { uid: metadata.uid }, name, kernel.setup.epochMicros) ?? [])
+    .flatMap(({ name }) => containerLog(host, { uid: metadata.uid ?? "" }, name, kernel.setup.epochMicros) ?? [])
     .some((line) => /authentication failed|Access denied for|WRONGPASS/i.test(line))
 }
 
