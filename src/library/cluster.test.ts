@@ -272,7 +272,7 @@ describe("a link", () => {
     const cluster = await createCluster()
     await cluster.run("PASSWORD=comet-42; test ${#PASSWORD} = 8")
     await cluster.link()
-    expect(warn.mock.calls).toEqual([[expect.stringMatching(/exit code 0, now exit code 1.*PASSWORD.*keepSecrets/)]])
+    expect(warn.mock.calls).toEqual([[expect.stringMatching(/exit code 0, now exit code 1.*keepSecrets/)]])
     warn.mockRestore()
   })
 })

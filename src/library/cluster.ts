@@ -131,8 +131,8 @@ class Cluster implements Api.Cluster {
   async link(site = "", options: Api.LinkOptions = {}): Promise<string> {
     checkType("site", site, "string")
     checkOptions(options, { keepSecrets: "boolean" })
-    const whole = await this.#enqueue(({ saved }) => saved)
-    const copy = options.keepSecrets ? undefined : await awaitSlices(filteredCopy(whole), nextTask)
+    const [whole, live] = await this.#enqueue(({ saved, kernel }) => [saved, kernel] as const)
+    const copy = options.keepSecrets ? undefined : await awaitSlices(filteredCopy(whole, { live }), nextTask)
     const link = await encodeLink({ saved: copy?.saved ?? whole, view: {} })
     if (!link.ok) throw new OrreryError("failed", `cannot make a link: ${link.error}`)
     // The page has limits of its own, such as the length of a recording.
@@ -140,9 +140,7 @@ class Cluster implements Api.Cluster {
     if (!opened.ok) throw new OrreryError("failed", `cannot make a link that opens: ${opened.error}`)
     const difference = copy && differenceText(copy)
     if (difference)
-      console.warn(
-        `Orrery: the link ${difference}. To keep the private values in ${copy.replaced.join(", ")}, pass { keepSecrets: true }.`,
-      )
+      console.warn(`Orrery: the link ${difference}. To share the cluster as it is, pass { keepSecrets: true }.`)
     return `${site.replace(/#.*/s, "")}#${link.value}`
   }
 

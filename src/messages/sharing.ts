@@ -32,7 +32,8 @@ export const sharing = {
     include: "Include the real values",
     differs:
       "With the placeholders, the copy turns out differently.\n{{subject}}: {{recorded}} here, {{replayed}} in the copy.",
-    unchecked: "The copy could not be replayed with the placeholders, so it may turn out differently.",
+    unchecked:
+      "This cluster could not be replayed. The copy may turn out differently, or still have the files of a deleted Secret.",
     authors:
       "A lesson, scenario or figure is shared as it was written. Anyone with the link or a file can read the private values in {{names}}.",
     more: "{{names}} and {{count}} more",

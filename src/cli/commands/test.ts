@@ -29,8 +29,8 @@ A PATH is a file, a folder, a kustomization, or - for standard input.
   --keep-secrets     Keep passwords and the values of Secrets in the links
   --json             Print the report as JSON, with the links
 
-Exits with 1 for a certain fault or if --min is missed, with 2 if the manifests
-cannot be read or are too large, and otherwise with 0.`,
+Exits with 1 for a certain fault, such as invalid YAML, or if --min is missed.
+Exits with 2 if a file is missing, is not a manifest or is too large, and otherwise with 0.`,
   async run(args) {
     const { values, positionals } = parseFlags({
       args: [...args],

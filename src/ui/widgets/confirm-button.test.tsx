@@ -6,7 +6,7 @@ import { ConfirmButton } from "./confirm-button.tsx"
 
 setUpComponents()
 
-test("acts on the second press, unless the focus has left in between", () => {
+test("acts on the second press, unless the focus has left in between, or it is part of a double-click", () => {
   const remove = vi.fn<() => void>()
   render(
     <ConfirmButton question="Remove it?" onConfirm={remove}>
@@ -17,6 +17,7 @@ test("acts on the second press, unless the focus has left in between", () => {
   fireEvent.click(button)
   fireEvent.blur(button)
   fireEvent.click(button)
+  fireEvent.click(button, { detail: 2 })
   expect([button.textContent, remove.mock.calls.length]).toEqual(["Remove it?", 0])
   fireEvent.click(button)
   expect([button.textContent, remove.mock.calls.length]).toEqual(["Remove", 1])

@@ -1,4 +1,4 @@
-import { useState, type ComponentProps, type ReactNode } from "react"
+import { useState, type ComponentProps, type MouseEvent, type ReactNode } from "react"
 import { Button } from "./button.tsx"
 
 interface Props extends Omit<ComponentProps<typeof Button>, "onClick"> {
@@ -10,7 +10,9 @@ interface Props extends Omit<ComponentProps<typeof Button>, "onClick"> {
 /** A button for something that cannot be undone. It must be pressed twice. */
 export function ConfirmButton({ question, onConfirm, className = "", children, ...rest }: Props): ReactNode {
   const [isConfirming, setConfirming] = useState(false)
-  const press = (): void => {
+  const press = ({ detail: clicks }: MouseEvent): void => {
+    // The second click of a double-click comes before the question can be read.
+    if (isConfirming && clicks > 1) return
     setConfirming(!isConfirming)
     if (isConfirming) onConfirm()
   }

@@ -84,6 +84,16 @@ test("gives each new engine twice as long as the one before it", async () => {
   }
 })
 
+test("returns to the first limit after half an hour without a hang", async () => {
+  open(true)
+  for (const [index, seconds] of [1, 1_900].entries()) {
+    await vi.advanceTimersByTimeAsync(seconds * 1_000)
+    workers[index]!.isAlive = false
+    await vi.advanceTimersByTimeAsync(16_000)
+    expect(workers).toHaveLength(index + 2)
+  }
+})
+
 test("does not time out an engine that is still loading", async () => {
   open(false)
   await vi.advanceTimersByTimeAsync(600_000)

@@ -8,6 +8,8 @@ export const pingMillis = 1_000
  * elapsed time, because a suspended page sends no pings and must not mistake that time for a hang.
  */
 const firstUnansweredMax = 15
+/** An engine that has run for this many pings, or half an hour, has the first limit again. */
+const recoveryPings = 1_800
 
 /** A liveness ping, and its reply. A healthy engine replies promptly, or sends pings unasked while it makes progress. */
 export interface Ping {
@@ -38,12 +40,14 @@ export function openEngine(start: () => EngineWorker): EngineHandle {
   let unanswered: number | undefined
   /** Doubles with each replacement, so that a single step that was only slow gets enough time in the end. */
   let unansweredMax = firstUnansweredMax
+  let pingsSinceStart = 0
   /** An error saved for later listeners. A worker that cannot be loaded fails before any listener is registered. */
   let broken: WorkerResponse | undefined
   const startWorker = (): EngineWorker => {
     const worker = start()
     isFramePending = false
     unanswered = undefined
+    pingsSinceStart = 0
     worker.onmessage = ({ data }: MessageEvent<WorkerResponse | Ping>) => {
       unanswered = data.type === "ping" && data.blocked ? undefined : 0
       if (data.type === "ping") return
@@ -68,6 +72,7 @@ export function openEngine(start: () => EngineWorker): EngineHandle {
   let worker = startWorker()
   const watch = setInterval(() => {
     if (unanswered === undefined) return
+    if (++pingsSinceStart > recoveryPings && unanswered === 0) unansweredMax = firstUnansweredMax
     if (unanswered < unansweredMax) {
       unanswered++
       return worker.postMessage({ type: "ping" } satisfies Ping)

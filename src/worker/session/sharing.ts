@@ -47,10 +47,13 @@ export class Sharing {
   }
 
   async #shareFiltered(request: ShareRequest, original: Saved): Promise<void> {
-    const { saved, view, ...secrets } = await awaitSlices(filteredCopy(original, request.view), async () => {
-      await this.#state.soon()
-      if (this.#latest !== request) throw new Superseded()
-    })
+    const { saved, view, ...secrets } = await awaitSlices(
+      filteredCopy(original, { view: request.view, live: this.#state.history.local.kernel }),
+      async () => {
+        await this.#state.soon()
+        if (this.#latest !== request) throw new Superseded()
+      },
+    )
     await this.#respond({ ...request, view }, saved, secrets)
   }
 
@@ -69,7 +72,7 @@ export class Sharing {
     const saved = this.#saving.unhashed
     const key = saved.branches.map(({ id, inputs }) => `${id}:${inputs.length}`).join()
     if (this.#filter?.key !== key) {
-      const inspection = awaitSlices(inspectRecording(saved), this.#state.soon)
+      const inspection = awaitSlices(inspectRecording(saved, this.#state.history.local.kernel), this.#state.soon)
       this.#filter = { key, filter: inspection.then(({ filter }) => filter) }
     }
     return this.#filter.filter

@@ -31,14 +31,25 @@ export function isCredentialName(name: string): boolean {
   return otherCredential.test(words) || (password.test(words) && !setting.test(words))
 }
 
+/** A name such as STRIPE_KEY or DB_PASS_PROD may hold a key or a setting. Its value decides. */
+const mayHoldKey = (name: string, value: string): boolean =>
+  /(_KEY|_AUTH)$|(^|_)(PASS|TOKEN|SECRET)_/.test(name) &&
+  !/_(FILE|PATH|DIR|URL|URI|NAME|REF|ID|TYPE|ENDPOINT|HOST|ARN)$/.test(name) &&
+  /^(?=.*\d)(?=.*[a-zA-Z])[^\s:]{8,}$/.test(value)
+
 /** Such as `existingSecret: db-login`. */
 const namesSecret = (name: string, value: string): boolean =>
-  /[Ss]ecret(Key)?$/.test(name) && !/client|jwt/i.test(name) && /^[a-z]+([-./][a-z]+)*$/.test(value)
+  /[Ss]ecret(Key)?$/.test(name) &&
+  !/client|jwt|session|cookie/i.test(name) &&
+  /^([a-z]{1,10}|[a-z]+([-./][a-z]+)+)$/.test(value)
 
-/** Whether a value only stands for another: a variable, a template, a file, a switch or a type. */
-export const isReference = (value: string): boolean =>
-  /^(\$([A-Z]+(_[A-Z\d]+)+|PASSWORD|TOKEN|RANDOM|\d)|\$\{.*|\$\(.*|`.*|\{\{.*|<[\w -]+>|%\w|\*+)$/s.test(value) ||
-  /^(true|false|yes|no|on|off|null|none|undefined|string|required|~|-|0|1|)$/i.test(value)
+/** Whether a value is a switch, a type or a gap, and so is never private. */
+export const isKeyword = (value: string): boolean =>
+  /^(true|false|yes|no|on|off|null|none|undefined|string|required|~|-|0|1|<[\w -]+>|%\w|\*+|)$/i.test(value)
+
+/** Whether a text begins with a variable, a command or a template that stands for a value. */
+export const isReference = (text: string): boolean =>
+  /^(\$([A-Z]+(_[A-Z\d]+)+|PASSWORD|TOKEN|RANDOM|\d)\b|\$\{.*\}|\$\(.*\)|`.*`|\{\{.*\}\})/.test(text)
 
 const isPath = (value: string): boolean => /^[.~]?(\/[a-z.][a-z._-]*)+$/.test(value)
 
@@ -57,12 +68,18 @@ type Syntax = "yaml" | "word"
 function valueAt(text: string, at: number, syntax: Syntax, before: string): Span | undefined {
   const rest = text.slice(at, at + valueCharactersMax)
   const spanOf = (offset: number, value: string): Span => ({ start: at + offset, end: at + offset + value.length })
+  // The value may follow an anchor or a tag, or be on the next line.
+  const [skipped] = (syntax === "yaml" &&
+    /^(?:&[\w-]+ +(?=[^\s#])|!!\w+ +|\r?\n +(?=\S)(?!- |#|.*:\s))/.exec(rest)) || [""]
+  if (skipped !== "") return valueAt(text, at + skipped.length, syntax, before)
+  const alias = syntax === "yaml" && /^\*([\w-]+)/.exec(rest)?.[1]
+  if (alias && text.includes(`&${alias} `)) return undefined
   const quoted = quotedValue.exec(rest)
   if (quoted) return spanOf(quoted[3]?.length ?? 1, quoted[1] ?? quoted[2] ?? quoted[4] ?? "")
   const block = /^([|>][-+]?\r?\n\s+)(\S.*)/.exec(rest)
   if (block) return spanOf(block[1]?.length ?? 0, block[2] ?? "")
   if (isCode(rest)) return undefined
-  // An alias, an anchor or an unclosed quote is a mistake that the copy must keep.
+  // Any other alias or anchor, like an unclosed quote, is a mistake that the copy must keep.
   const [marker] = /^["'*&!]?/.exec(rest) as RegExpExecArray
   const bare = syntax === "yaml" ? bareScalar(rest.slice(marker.length), before) : bareWord(rest, before)
   return spanOf(syntax === "yaml" ? marker.length : 0, bare)
@@ -79,23 +96,38 @@ function bareScalar(rest: string, before: string): string {
 
 function bareWord(rest: string, before: string): string {
   const quote = /(["'])[\w-]*=?$/.exec(before)?.[1]
-  const [word = ""] = rest.split(quote ? new RegExp(`\\\\*${quote}|\\n`) : /[\s"']|\\+[n"]/)
+  const end = quote
+    ? new RegExp(`\\\\*${quote}|\\n`)
+    : isCommand(rest, before)
+      ? /[\s"';&|<>]|\\+[n"]/
+      : /[\s"']|\\+[n"]/
+  const [word = ""] = rest.split(end)
   // The next setting of a list, a query or a connection string.
   return (word.split(/[;,&][\w. -]+=/)[0] ?? "").replace(/[;,)}\]]+$/, "")
 }
+
+/** In a command, `;` or `|` ends a word. In a line of a `.env` file, they may be part of the password. */
+const isCommand = (rest: string, before: string): boolean =>
+  /^\S*[ \t]+[^\s#]/.test(rest) || (/\w \S*$/.test(before.replace(/^\s*export /, "")) && !/[;?&,]$/.test(before))
 
 const identifier = String.raw`(?<![\w.-])(?<name>[\w.-]{2,80})`
 const quote = String.raw`\\*["']?`
 /** What separates two items of a list: a space on a command line, and a comma or a dash in YAML. */
 const nextItem = String.raw`${quote}(?: *,\s*|\s+- +| +)`
+/** What separates two fields of a mapping. */
+const nextField = String.raw`(?:[\s,]|#.*\n){1,400}`
 
 /** Each ends where a value begins. */
 const beforeValue: readonly (readonly [RegExp, Syntax])[] = [
-  [new RegExp(String.raw`${identifier}(?:${quote} *: +|\\*": *)`, "g"), "yaml"],
+  [new RegExp(String.raw`${identifier}(?:${quote} *:(?: +|(?=\r?\n))|\\*": *)`, "g"), "yaml"],
   [new RegExp(String.raw`${identifier}(?:=| = )`, "g"), "word"],
-  [new RegExp(String.raw`name${quote}: *${quote}${identifier}${quote}[\s,]+${quote}value${quote}: *`, "g"), "yaml"],
+  [
+    new RegExp(String.raw`name${quote}: *${quote}${identifier}${quote}${nextField}${quote}value${quote}: *`, "g"),
+    "yaml",
+  ],
   [new RegExp(String.raw`(?<![\w-])(?<name>--[\w-]{2,80})${nextItem}(?![-<|>&;]|["']-)`, "g"), "word"],
   [/^[ \t]*(?<name>requirepass|masterauth) +/gm, "word"],
+  [/^ENV +(?<name>\w{2,80}) +/gm, "word"],
   [/\b(?<name>PASSWORD|password) +(?=')/g, "word"],
 ]
 
@@ -105,15 +137,25 @@ const valueFirst = new RegExp(
   "g",
 )
 
+/** A program, and its arguments up to a flag, on a command line or in a list. */
+const flagOf = (program: string, flag: string): string =>
+  String.raw`\b(?:${program})\b(?:.|\n *-){0,400}?[ "',]${flag}`
+
+const argument = String.raw`["']?((?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;&|\]]+)`
+
 /** Each has the password as its last group. */
 const passwords: readonly (readonly [name: string, pattern: RegExp])[] = [
   ["a URL", /:\/\/[^\s/:@"']{0,200}:(?!\d+[/?,;])([^\s"'@]{1,400}(?:@[^\s"'@/,]{0,200}){0,5})(?=@)/g],
   ["a URL", /:\/\/([\w-]{20,400})(?=@)/g],
   ["a URL", /\w:([^\s"':]{1,400})(?=@(?:tcp|unix)\()/g],
   ["a curl command", /\bcurl\b.{0,400}? (?:-u|--user)[ =]?["']?[^\s:]{1,200}:([^\s"']+)/g],
-  ["a mysql command", /\b(?:mysql|mariadb)\w*\b.{0,400}? -p["']?([^\s"',]+)/g],
-  ["a redis-cli command", /\bredis-cli\b.{0,400}? -a +["']?([^\s"',]+)/g],
-  ["a docker command", /\b(?:docker|podman) login\b.{0,400}? -p +["']?([^\s"']+)/g],
+  [
+    "a mysql command",
+    new RegExp(flagOf(String.raw`(?:mysql|mariadb)(?:-?admin|-?dump)?(?![-:./])`, "-p") + argument, "g"),
+  ],
+  ["a redis-cli command", new RegExp(flagOf("redis-cli", "-a") + nextItem + argument, "g")],
+  ["a docker command", new RegExp(flagOf("(?:docker|podman) login", "-p +") + argument, "g")],
+  ["a login command", new RegExp(String.raw`\becho +(?:-n +)?${argument}(?=["']? *\|.{0,400}--password-stdin)`, "g")],
   ["an SQL statement", /\bidentified (?:with \w+ )?by '([^'\n]+)/gi],
   ["an Authorization header", /\b(?:Bearer|Basic) +(?=[\w+/.=-]*[\dA-Z=])([\w+/.=-]{12,})/g],
   ["a private key", /PRIVATE KEY-----(?:\s|\\+n)+([^-]{16,20000}[\w=])(?=(?:\s|\\+n)+-----END)/g],
@@ -126,21 +168,22 @@ function lineBefore(text: string, at: number): string {
 
 export function credentialsIn(text: string): readonly Credential[] {
   const found: Credential[] = []
-  const add = (name: string, span: Span | undefined): void => {
-    const value = span ? text.slice(span.start, span.end) : ""
-    if (span && !isReference(value) && !isPath(value) && !namesSecret(name, value)) found.push({ name, value, ...span })
+  const add = (name: string, span: Span | undefined, isNamed = true): void => {
+    if (!span) return
+    const value = text.slice(span.start, span.end)
+    const isOther = isKeyword(value) || isPath(value) || namesSecret(name, value)
+    const isLiteral = !isReference(text.slice(span.start, span.start + valueCharactersMax))
+    if (!isOther && isLiteral && (isNamed || mayHoldKey(name, value))) found.push({ name, value, ...span })
   }
-  const addNamed = ({ groups, index }: RegExpExecArray, offset: number, syntax: Syntax): void => {
-    const name = groups?.["name"] ?? ""
-    if (isCredentialName(name)) add(name, valueAt(text, index + offset, syntax, lineBefore(text, index)))
+  const addNamed = (name: string, at: number, syntax: Syntax, before: () => string): void => {
+    const isNamed = isCredentialName(name)
+    if (isNamed || /KEY|AUTH|PASS|TOKEN|SECRET/.test(name)) add(name, valueAt(text, at, syntax, before()), isNamed)
   }
   for (const [pattern, syntax] of beforeValue)
-    for (const match of text.matchAll(pattern)) addNamed(match, match[0].length, syntax)
-  for (const match of text.matchAll(valueFirst)) {
-    const { name = "", key = "" } = match.groups ?? {}
-    const at = match.index + key.length
-    if (isCredentialName(name)) add(name, valueAt(text, at, "yaml", key.charAt(0)))
-  }
+    for (const { 0: whole, groups, index } of text.matchAll(pattern))
+      addNamed(groups?.["name"] ?? "", index + whole.length, syntax, () => lineBefore(text, index))
+  for (const { groups: { name = "", key = "" } = {}, index } of text.matchAll(valueFirst))
+    addNamed(name, index + key.length, "yaml", () => key.charAt(0))
   for (const [name, pattern] of passwords)
     for (const { 0: whole, 1: value = "", index } of text.matchAll(pattern))
       add(name, { start: index + whole.length - value.length, end: index + whole.length })

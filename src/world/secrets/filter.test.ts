@@ -30,6 +30,22 @@ describe("a password is found by its form", () => {
     'args: ["--requirepass", "#"]',
     'args:\n- "--password"\n- "#"\n- --verbose',
     "requirepass #",
+    "- name: DB_PASSWORD # change me\n  # soon\n  value: #",
+    "- name: DB_PASSWORD\n  value:\n    #\n- name: MODE\n  value: fast",
+    "DB_PASSWORD: &pw #\nPGPASSWORD: *pw",
+    "password: !!str #",
+    "export DB_PASSWORD=#;kubectl get pods",
+    "DB_PASSWORD=#&&echo done",
+    "kubectl create secret generic a --from-literal=password=#|cat",
+    `kubectl patch secret a -p '{"stringData":{"k":"#"}}'`,
+    '["mysqladmin", "ping", "-uroot", "-p#"]',
+    "command:\n- mysqladmin\n- -p#\n- ping",
+    '["redis-cli","-a","#","ping"]',
+    "ENV DB_PASSWORD #",
+    "echo # | docker login -u me --password-stdin",
+    "STRIPE_KEY=#",
+    "- name: DB_PASS_PROD\n  value: #",
+    "sessionSecret: #",
     "curl -s -u admin:# web",
     "curl -H 'X-Api-Key: #' web",
     "mysql -h db -p# -e 'select 1'",
@@ -37,10 +53,11 @@ describe("a password is found by its form", () => {
     "CREATE USER app WITH PASSWORD '#';",
     "const options = { password: '#' }",
   ])("%j", (form) => {
-    expect(replaced(form.replace("#", "Tr0ub4dor-3"))).toBe(form.replace("#", "hidden1"))
+    const withLast = (value: string) => form.replace(/#(?![^]*#)/, value)
+    expect(replaced(withLast("Tr0ub4dor-3"))).toBe(withLast("hidden1"))
   })
 
-  test.each(["$UPERB1", "Pa(ss)w0rd!x", "a,b;c&d", "<3kittens", "p@ss:w/rd"])(
+  test.each(["$UPERB1", "Pa(ss)w0rd!x", "a,b;c&d", "<3kittens", "`Zq7x", "p@ss:w/rd"])(
     "whatever characters it has: %s",
     (password) => {
       const forms = ["DB_PASSWORD=#", "- name: DB_PASSWORD\n  value: #", "mysql://app:#@db/shop"]
@@ -54,6 +71,9 @@ describe("a password is found by its form", () => {
     "env: [{name: DB_PASSWORD_FILE, value: /run/secrets/db}, {name: ALLOW_EMPTY_PASSWORD, value: 'yes'}]",
     "postgres://app:$(DB_PASSWORD)@db/shop or redis://:${PASSWORD}@cache",
     "automountServiceAccountToken: false\nexistingSecret: db-login\nsecretName: tls\npasswordKey: admin-password",
+    "CACHE_KEY=users TOKEN_EXPIRY_SECONDS=3600 TOKEN_URL=https://login.example/v2 TOPOLOGY_KEY=kubernetes.io/hostname",
+    "password:\n  secretKeyRef:\n    name: db\ntoken:\n  - a\nsecret:\n  # none yet\n  {}",
+    "docker run -d mysql:8 -p3306:3306; kubectl port-forward svc/mysql-0 -p80",
     "password: {{ .Values.password | quote }}",
     "pw=$(openssl rand -hex 8); mysql -p$pw",
     "http://a:8080/users/@me http://a:80,b@c",

@@ -49,7 +49,7 @@ test("a database still accepts its password, and commands reach its renamed Pod 
   cluster.run(seconds(60))
   const pod = cluster.command("kubectl get pods -o name").output.trim()
   expect(cluster.enter(`kubectl exec ${pod} -- psql postgres://postgres:comet-42@db -c 'select 1'`)).toBe("")
-  const copy = runSlices(filteredCopy(savedOf(cluster), { selection: pod }))
+  const copy = runSlices(filteredCopy(savedOf(cluster), { view: { selection: pod } }))
   expect(copy.differences).toEqual([])
   expect(linesOf(copy).at(-1)).toContain(copy.view["selection"])
   expect(linesOf(copy).at(-1)).toMatch(/^kubectl exec pod\/db-\S+ -- psql postgres:\/\/postgres:hidden1@db/)
@@ -122,4 +122,16 @@ test("a cluster that is too large to replay is filtered by its text, and is not 
     "kubectl create secret generic db --from-literal=a=hidden1 --from-literal 'b=hidden2'",
   ])
   expect(copy.differences).toBeUndefined()
+})
+
+test("without a replay, the running cluster shows which files are Secrets", () => {
+  const cluster = clusterAfter("echo comet-42 > a.txt", "kubectl create secret generic db --from-file=a.txt")
+  const large = { ...savedOf(cluster), topology: { ...cluster.topology, nodes: 500 } }
+  expect(linesOf(runSlices(filteredCopy(large, { live: cluster.kernel })))[0]).toBe("echo hidden1 > a.txt")
+  expect(runSlices(filteredCopy(large))).toMatchObject({ replaced: [], differences: undefined })
+})
+
+test("a stored value is replaced, although it looks like a variable", () => {
+  const copy = copyOf(clusterAfter("kubectl create secret generic db --from-literal=a='$SUPER_SECRET'"))
+  expect(linesOf(copy)).toEqual(["kubectl create secret generic db --from-literal=a='hidden1'"])
 })

@@ -2,6 +2,7 @@
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { mapStrings, stringsIn, type JsonObject } from "../../core/base/json.ts"
 import type { Sliced } from "../../core/base/slices.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import { outcomesOf, type OutcomeDifference } from "../cluster/outcomes.ts"
 import { replacePodWords, ReplicaPairs, replicasIn } from "../history/replicas.ts"
@@ -19,15 +20,21 @@ export interface FilteredCopy {
   readonly replaced: readonly string[]
   /** The Secrets and passwords that a lesson or scenario starts with. They stay, because goals may check them. */
   readonly authors: readonly string[]
-  /** How the copy turns out differently at the saved moment. Undefined if it could not be replayed that far. */
+  /** How the copy turns out differently at the saved moment. Undefined if it could not be replayed. */
   readonly differences: readonly OutcomeDifference[] | undefined
 }
 
-export function* filteredCopy(original: Saved, originalView: JsonObject = {}): Sliced<FilteredCopy> {
-  const { filter, results, namedPods, stops } = yield* inspectRecording(original)
+interface Options {
+  readonly view?: JsonObject
+  /** The running cluster, for a recording that cannot be replayed. */
+  readonly live?: Kernel
+}
+
+export function* filteredCopy(original: Saved, { view: originalView = {}, live }: Options = {}): Sliced<FilteredCopy> {
+  const { filter, isComplete, results, namedPods, stops } = yield* inspectRecording(original, live)
   const authors = sourcesIn(stringsIn(scriptsOf(original).map(({ manifests }) => manifests)))
   if (filter.sources.length === 0)
-    return { saved: original, view: originalView, replaced: [], authors, differences: [] }
+    return { saved: original, view: originalView, replaced: [], authors, differences: isComplete ? [] : undefined }
   const longTexts = new Map<string, string>()
   for (const text of allInputsOf(original).flatMap(textsOf).filter(isLong)) {
     longTexts.set(text, filter.replace(text))
@@ -39,7 +46,7 @@ export function* filteredCopy(original: Saved, originalView: JsonObject = {}): S
   let view = mapStrings(originalView, replace)
   let differences: FilteredCopy["differences"]
   const replayer = new Replayer()
-  for (const stop of results ? stops : []) {
+  for (const stop of isComplete ? stops : []) {
     const pairs = new ReplicaPairs()
     const renamed = new Map<number, Input>()
     yield* replayer.replay(saved, stop, {
@@ -73,7 +80,8 @@ export function* filteredCopy(original: Saved, originalView: JsonObject = {}): S
 
 /** Completes "The link …", for the command line and the library. Undefined if the copy turns out the same. */
 export function differenceText({ differences }: FilteredCopy): string | undefined {
-  if (!differences) return "could not be replayed with the placeholders, and may turn out differently"
+  if (!differences)
+    return "could not be replayed, so it may turn out differently, or still have the files of a deleted Secret"
   const [first] = differences
   return (
     first && `turns out differently with the placeholders (${first.subject}: ${first.recorded}, now ${first.replayed})`

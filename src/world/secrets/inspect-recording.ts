@@ -7,7 +7,7 @@ import { micros, seconds } from "../../core/base/time.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
 import type { TerminalOutput } from "../../machine/shell/terminal.ts"
-import { changesAfter } from "../cluster/observe.ts"
+import { changesAfter, servedUnder } from "../cluster/observe.ts"
 import { podWordsIn, replicasIn, type Replica } from "../history/replicas.ts"
 import { textsIn } from "./encoded-texts.ts"
 import { SecretFilter } from "./filter.ts"
@@ -19,7 +19,9 @@ import { allInputsOf, authorsTextsOf, textsOf } from "./user-texts.ts"
 
 export interface Inspection {
   readonly filter: SecretFilter
-  /** Undefined if the recording could not be replayed. */
+  /** Whether every replay that was needed has reached its end. */
+  readonly isComplete: boolean
+  /** Undefined if the saved moment was not reached. */
   readonly results: Results | undefined
   /** The Pods that inputs name, by {@link keyOf}. */
   readonly namedPods: ReadonlyMap<string, readonly Replica[]>
@@ -47,7 +49,8 @@ export const isLong = (text: string): boolean => text.length > 10_000
 
 export const keyOf = (branch: number, { number }: Input): string => `${branch}/${number}`
 
-export function* inspectRecording(saved: Saved): Sliced<Inspection> {
+/** `live` is the running cluster. Its Secrets are used if the recording cannot be replayed. */
+export function* inspectRecording(saved: Saved, live?: Kernel): Sliced<Inspection> {
   const written: Written[] = []
   for (const input of allInputsOf(saved).toSorted((a, b) => a.at - b.at)) {
     written.push({ at: input.at, texts: textsOf(input).flatMap(textsIn) })
@@ -56,16 +59,19 @@ export function* inspectRecording(saved: Saved): Sliced<Inspection> {
   const texts = written.flatMap((each) => each.texts)
   const namedPods = new Map<string, readonly Replica[]>()
   const hasNothing = !texts.some((text) => mayMakeSecret.test(text)) && privateValuesIn(texts).length === 0
-  if (hasNothing) return { filter: new SecretFilter([], []), results: undefined, namedPods, stops: [] }
+  if (hasNothing)
+    return { filter: new SecretFilter([], []), isComplete: true, results: undefined, namedPods, stops: [] }
 
   const stops = stopsOf(saved)
+  const current = live ? servedUnder(live, "/registry/secrets/") : []
   const secrets = new Set<JsonObject>()
   const shown: Shown[] = []
   const replayer = new Replayer()
   let results: Results | undefined
+  let isComplete = true
   for (const stop of stops) {
     let [after, revision] = [0, 0]
-    yield* replayer.replay(saved, stop, {
+    const hasEnded = yield* replayer.replay(saved, stop, {
       beforeInput(input, kernel) {
         const words = input.number > stop.shared ? podWordsIn(input.body) : new Set<string>()
         const pods = words.size > 0 ? replicasIn(kernel).filter(({ name, ip }) => words.has(name) || words.has(ip)) : []
@@ -82,11 +88,12 @@ export function* inspectRecording(saved: Saved): Sliced<Inspection> {
       },
       atSavedMoment: (kernel, sent) => void (results = resultsOf(kernel, sent)),
     })
+    isComplete &&= hasEnded
   }
-  const values = privateValuesIn(texts, [...secrets]).filter(
+  const values = privateValuesIn(texts, [...secrets, ...(isComplete ? [] : current)]).filter(
     ownValuesOf(written, shown, authorsTextsOf(saved).flatMap(textsIn)),
   )
-  return { filter: new SecretFilter(values, texts), results, namedPods, stops }
+  return { filter: new SecretFilter(values, texts), isComplete, results, namedPods, stops }
 }
 
 /** The saved moment, and the last input of each branch that may make a Secret or name a Pod. Parents come first. */

@@ -1,7 +1,7 @@
 // Decides which values of some texts are private.
 import { valueAt } from "../../core/base/json-path.ts"
 import { isObject, parseJson, type Json, type JsonObject } from "../../core/base/json.ts"
-import { credentialsIn, isCredentialName, isReference } from "./credentials.ts"
+import { credentialsIn, isCredentialName, isKeyword, isReference } from "./credentials.ts"
 import { base64Run, decoded, isBase64, isReadable, textsIn } from "./encoded-texts.ts"
 import { plainForm } from "./occurrences.ts"
 import { Vocabulary } from "./vocabulary.ts"
@@ -36,20 +36,24 @@ export function privateValuesIn(
   const found = new Map<string, PrivateValue>()
   const isVariable = (value: string): boolean =>
     /^\$\w+$/.test(value) && plainTexts.some((text) => text.includes(`${value.slice(1)}=`))
-  const add = ({ value: written, isPassword }: Candidate, source: string): void => {
+  // What a cluster has stored is no longer a variable, whatever it looks like.
+  const add = ({ value: written, isPassword }: Candidate, source: string, isStored = false): void => {
     const [value, plain] = [written.trim(), plainForm(written)]
-    if (plain === "" || found.has(plain) || isReference(value) || isVariable(value) || placeholder.test(value)) return
+    if (plain === "" || found.has(plain) || isKeyword(value) || placeholder.test(value)) return
+    if (!isStored && (isReference(value) || isVariable(value))) return
     if (!isPassword && vocabulary.isName(value)) return
     found.set(plain, { value, plain, isWord: isPassword && vocabulary.isWord(plain), source })
   }
 
+  const stored = new Set(secrets)
   const encodedValues = new Set<string>()
   for (const secret of [...plainTexts.flatMap(secretsWrittenIn), ...secrets]) {
     for (const [key, value] of entriesOf(secret["stringData"]))
-      for (const each of partsOf(key, value)) add(each, titleOf(secret))
+      for (const each of partsOf(key, value)) add(each, titleOf(secret), stored.has(secret))
     for (const [key, digits] of entriesOf(secret["data"])) {
       encodedValues.add(digits.trim())
-      for (const value of readingsOf(digits)) for (const each of partsOf(key, value)) add(each, titleOf(secret))
+      for (const value of readingsOf(digits))
+        for (const each of partsOf(key, value)) add(each, titleOf(secret), stored.has(secret))
     }
   }
   for (const { name, value } of plainTexts.flatMap(credentialsIn))

@@ -2,7 +2,7 @@
 import { splitWords } from "../../commands/kubectl/words.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { nameOf, textAt } from "../../core/base/json-path.ts"
-import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
+import { isObject, parseJson, type Json, type JsonObject } from "../../core/base/json.ts"
 import { splitDocuments } from "../../core/base/yaml-split.ts"
 
 const mentionsSecret = /kind\\*["']?: *\\*["']?Secret|SecretList/
@@ -23,15 +23,21 @@ export function secretsWrittenIn(text: string): readonly JsonObject[] {
 }
 
 const createSecret = /\bcreate +secret +generic +([\w.-]*)((?:\\\n|.)*)/g
+const patchSecret = /\bpatch +secrets?[ /]+([\w.-]+).{0,200}? (?:-p|--patch)[= ]*('[^']*'|"(?:\\.|[^"\\])*")/g
 
 /** Also those of a command that has failed, and so made no Secret. */
 function secretsInCommands(text: string): readonly JsonObject[] {
-  return [...text.matchAll(createSecret)].flatMap(([, name = "", rest = ""]) =>
+  const patches = [...text.matchAll(patchSecret)].flatMap(([, name = "", word = ""]) => {
+    const patch = parseJson(splitWords(word)?.[0])
+    return isObject(patch) ? [{ ...patch, metadata: { name } }] : []
+  })
+  const created = [...text.matchAll(createSecret)].flatMap(([, name = "", rest = ""]) =>
     [...rest.matchAll(/--from-literal[= ]+((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;|&])+)/g)].map(([, word = ""]) => {
       const [key = "", ...value] = (splitWords(word)?.[0] ?? word).split("=")
       return { metadata: { name }, stringData: { [key]: value.join("=") } }
     }),
   )
+  return [...patches, ...created]
 }
 
 /** Also those in lists, and the earlier versions that kubectl and other tools keep in annotations. */

@@ -56,7 +56,7 @@ async function open(destination: Destination, context: RouteContext): Promise<Se
       return routeCurrentRun(context)
     case "leave-exam":
       // An exam's clock runs for as long as its cluster does.
-      await openSandboxCluster(signal)
+      await openSandboxCluster(signal, { skipsHung: true })
       return redirect(courseHome)
     case "import":
       showTask({ type: "lesson", status: "opening" })

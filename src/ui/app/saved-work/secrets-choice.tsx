@@ -12,27 +12,28 @@ export function SecretsChoice(): ReactNode {
   const keepsSecrets = useStore(sharing, ({ choices }) => choices.keepsSecrets)
   if (!secrets) return null
   const warning = keepsSecrets ? undefined : warningAbout(secrets)
+  const hasReplaced = secrets.replaced.length > 0
   return (
-    <>
-      {secrets.replaced.length > 0 && (
-        <div className="grid gap-1.5" data-testid="share-secrets">
-          <p className="wrap-anywhere">
-            {shareText(keepsSecrets ? "secrets>included" : "secrets>replaced", { names: listOf(secrets.replaced) })}
-          </p>
-          {warning !== undefined && <ShareWarning testId="share-differs">{warning}</ShareWarning>}
-          <label className="flex items-center gap-2">
-            <input
-              type="checkbox"
-              className="accent-accent"
-              checked={keepsSecrets}
-              onChange={() => chooseForLink({ keepsSecrets: !keepsSecrets })}
-            />
-            {shareText("secrets>include")}
-          </label>
-        </div>
+    <div className="grid gap-1.5 empty:hidden" data-testid="share-secrets">
+      {hasReplaced && (
+        <p className="wrap-anywhere">
+          {shareText(keepsSecrets ? "secrets>included" : "secrets>replaced", { names: listOf(secrets.replaced) })}
+        </p>
+      )}
+      {warning !== undefined && <ShareWarning testId="share-differs">{warning}</ShareWarning>}
+      {hasReplaced && (
+        <label className="flex items-center gap-2">
+          <input
+            type="checkbox"
+            className="accent-accent"
+            checked={keepsSecrets}
+            onChange={() => chooseForLink({ keepsSecrets: !keepsSecrets })}
+          />
+          {shareText("secrets>include")}
+        </label>
       )}
       <AuthorsSecrets names={secrets.authors} />
-    </>
+    </div>
   )
 }
 

@@ -36,14 +36,14 @@ async function openFirstFree(
 }
 
 /** Keeps the running cluster if it is a sandbox, or else opens the sandbox's most recent one. */
-export async function openSandboxCluster(signal: AbortSignal): Promise<void> {
+export async function openSandboxCluster(signal: AbortSignal, { skipsHung = false } = {}): Promise<void> {
   await clusterSettles(signal)
   const { id, activity } = currentCluster.getState()
   const saved = id !== "" && activity === sandboxActivity && isRunningCluster(id) ? await saveCluster() : undefined
   if (saved && isSandboxCluster({ saved, activity })) return
   const [takeOver] = await openFirstFree(
     (await clustersToContinue()).filter(isSandboxCluster),
-    openSavedCluster,
+    skipsHung ? tryToOpen : openSavedCluster,
     signal,
   )
   setSelection(undefined)

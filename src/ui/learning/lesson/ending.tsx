@@ -14,6 +14,7 @@ import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
 import { useProgress, type LessonRecord } from "../course/progress.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
+import { ConfirmButton } from "../../widgets/confirm-button.tsx"
 import { openAssignment, openScenario, openSitePage, restartLesson } from "../../navigation/links.ts"
 import { useLessonOrder, useChosenPath, useDefaultPath } from "../course/chosen-path.ts"
 
@@ -140,9 +141,13 @@ export function NextSteps({ lesson, record }: Props): ReactNode {
         </Button>
       )}
       {(!next || !isCompleted(lesson, record.walk)) && (
-        <Button icon={RotateCcw} onClick={() => restartLesson(lesson.id)}>
+        <ConfirmButton
+          icon={RotateCcw}
+          question={t("lesson>confirmRestart")}
+          onConfirm={() => restartLesson(lesson.id)}
+        >
           {t("lesson>again")}
-        </Button>
+        </ConfirmButton>
       )}
     </ButtonRow>
   )

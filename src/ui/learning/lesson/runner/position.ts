@@ -61,8 +61,8 @@ export function hasWorkedInStep(lesson: Lesson, { lines } = world.getState()): b
 const firstEvaluationMax = seconds(1)
 
 /**
- * Whether the goals of the open task, which have passed, needed nothing from it. One with a time limit is a test of
- * what happens during the task, even if its condition holds from the start.
+ * Whether the goals of the open task, which have passed, needed nothing from it. That is so if the learner has not seen
+ * the task yet. Otherwise, a goal with a time limit tests what happens during the task, even if it holds from the start.
  */
 export function wasMetBeforeOpening(lesson: Lesson, goals: readonly string[]): boolean {
   if (isAtOutcome(lesson)) return true
