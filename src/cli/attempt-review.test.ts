@@ -153,6 +153,9 @@ test.each([
     { text: "Lasts.", points: 2, test: [reboot, { expect: isReady, within: "0s" }] },
     true,
   ],
+  ["has an unrelated test", { text: "Job.", test: [{ run: "kubectl get job a" }] }, false],
+  ["only uses the flag --restart", { text: "Pod.", test: [{ run: "kubectl run a --restart=Never" }] }, false],
+  ["stopped before its reboot", { text: "Job.", test: [{ run: "kubectl get job a" }, reboot] }, false],
   ["names the same object", { text: "Cordoned.", points: 2, expect: "node('node-1').unschedulable" }, true],
   ["is about something else", { text: "Two.", points: 2, expect: "deployment('web').replicas == 2" }, false],
 ])("a violation after a failed check that %s", (_, failing, isSpared) => {

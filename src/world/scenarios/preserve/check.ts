@@ -110,8 +110,8 @@ export function withPreserve(ctx: RunContext, goal: Goal, judged: GoalState, fai
  * among those that name the object, or among all if none does. A forbidden change fails all of those.
  *
  * One mistake costs one check, so no other check answers for a change that a `failed` one may have found already. It may
- * have if it names the object, or if the change does not last and its test has failed. For example, a kubelet that is
- * not enabled fails the check that reboots its node, and then leaves the check about the node's Pods alone.
+ * have if it names the object, or if the change does not last and its test failed after a restart. For example, a kubelet
+ * that is not enabled fails the check that reboots its node, and then leaves the check about the node's Pods alone.
  */
 function answersFor(
   { scenario, runState }: RunContext,
@@ -128,7 +128,7 @@ function answersFor(
   if (isForbidden(goal.preserve ?? {}, change)) return candidates.includes(goal)
   const mayHaveFound = (other: Goal): boolean =>
     related.some((check) => check.goal === other) ||
-    (ruleBrokenBy(change) === "lasting" && runState.tests.get(other.name)?.result?.passed === false)
+    (ruleBrokenBy(change) === "lasting" && runState.tests.get(other.name)?.result?.failedAfterRestart === true)
   if (failed.some((other) => other.points > 0 && mayHaveFound(other))) return false
   return (candidates.find(({ points }) => points > 0) ?? candidates[0]) === goal
 }

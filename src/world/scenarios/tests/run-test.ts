@@ -11,6 +11,7 @@ import type { LineEnded } from "../../../machine/shell/terminal.ts"
 import type { ForkExit } from "../../../core/sim/fork.ts"
 import { hostNamed, sample } from "../agent-client.ts"
 import { kinds, podFacts } from "../conditions/objects.ts"
+import type { EvalContext } from "../conditions/eval-context.ts"
 import { valueIn } from "../conditions/vocabulary.ts"
 import { beginFault, syncFaults } from "../fault-injection.ts"
 import { passiveContext } from "../findings/goal-finding.ts"
@@ -97,10 +98,24 @@ export function tickTest(ctx: RunContext, testRun: TestRun): boolean {
   return exit({
     passed: false,
     ...(finding && { finding }),
+    ...(hasRestarted(passiveContext(ctx), testOf(scenario, testRun), testRun) && { failedAfterRestart: true }),
     feedback: progress.feedback ?? say ?? (finding?.text ? "" : "The cluster does not behave as the task requires."),
     evidence: `test[${operation.step}]: ${progress.evidence}`,
   })
 }
+
+/** As a word of its own, unlike in `kubectl run --restart=Never`. */
+const restartCommand = /(^|[\s;&|'"])(reboot|restart)($|[\s;&|'"])/
+
+/** Whether the test has got as far as an operation that shows if a repair lasts. */
+const hasRestarted = (ctx: EvalContext, test: Test, { index }: TestRun): boolean =>
+  test
+    .slice(0, index + 1)
+    .some(
+      (operation) =>
+        operation.type === "survives" ||
+        (operation.type === "run" && restartCommand.test(operation.line.text(ctx, valueIn(ctx)))),
+    )
 
 const nameOf = (index: number): string => `orrery-test-${index + 1}`
 const outputPath = ({ index }: TestRun): string => `/tmp/.${nameOf(index)}`

@@ -19,6 +19,8 @@ export type TestResult = {
   readonly feedback: string
   readonly evidence: string
   readonly finding?: TestFinding
+  /** Set if it failed during or after a reboot, a restart or `survives`. */
+  readonly failedAfterRestart?: true
   /** The simulated time that the test took. */
   readonly duration: Micros
 }
