@@ -10,6 +10,7 @@ export interface AccountSession {
   readonly login: Login
   readonly database: string
   readonly isPostgres: boolean
+  readonly isMariaDb: boolean
 }
 
 type Parts = Readonly<Record<string, string | undefined>>
@@ -42,12 +43,23 @@ const mysqlForms: readonly Form[] = [
   [form("flush privileges"), ({ login }) => requireGlobal(login, "RELOAD")],
 ]
 
+const mariaDbForms: readonly Form[] = [
+  ...mysqlForms,
+  [
+    form(`grant ${privilegesOnTarget} to ${account} ${identified}(?<withOption> with grant option)?`),
+    grantWithPassword,
+  ],
+]
+
 const aboutPrivileges =
-  /^(grant|revoke|(create|alter|drop|rename|set)\s+(user|role|group|policy|password)|alter\s+default\s+privileges|show\s+grants|\\d[ugp]|\\z)\b|^(create|alter)\s+(database|schema|table)\s[^(]*\s(owner|authorization)\b/i
+  /^(grant|revoke|(create|alter|drop|rename|set)\s+(user|role|group|policy|password)|alter\s+default\s+privileges|show\s+grants|\\d[ugp]|\\z)\b/i
+const aboutOwners =
+  /^(alter\s+(database|schema|table)\s+(if\s+exists\s+)?(only\s+)?\S+\s+owner\s+to|create\s+database\s+(?!if\s)\S+\s[^]*\bowner|create\s+schema\s[^(]*\bauthorization)[\s=]/i
 
 /** Returns false if the statement is not about accounts or privileges. */
 export function runAccountStatement(session: AccountSession, statement: string): boolean {
-  for (const [pattern, run] of session.isPostgres ? postgresForms : mysqlForms) {
+  const forms = session.isPostgres ? postgresForms : session.isMariaDb ? mariaDbForms : mysqlForms
+  for (const [pattern, run] of forms) {
     const match = pattern.exec(statement)
     if (!match) continue
     run(session, match.groups ?? {})
@@ -55,7 +67,10 @@ export function runAccountStatement(session: AccountSession, statement: string):
   }
   // A password must not reach the server's log.
   const withoutPassword = statement.replace(/\s(identified|password)\b[^]*/i, " $1 ...")
-  return aboutPrivileges.test(statement) && stop("privileges not simulated", withoutPassword.slice(0, 80))
+  return (
+    (aboutPrivileges.test(statement) || aboutOwners.test(statement)) &&
+    stop("privileges not simulated", withoutPassword.slice(0, 80))
+  )
 }
 
 const requireGlobal = (login: Login, privilege: string): void =>
@@ -127,6 +142,15 @@ function grant(session: AccountSession, parts: Parts): void {
     accountNamed(session, userOf(parts)) ??
     stop("refused", "1410 (42000): You are not allowed to create a user with GRANT")
   replaceAccount(session, { ...found, grants: [...without(found.grants, added), ...added] })
+}
+
+/** MariaDB creates the account, or changes its password. MySQL 8.0 removed this form. */
+function grantWithPassword(session: AccountSession, parts: Parts): void {
+  // A refused grant must leave the account as it was.
+  grantsIn(session, parts)
+  if (accountNamed(session, userOf(parts))) setPassword(session, parts)
+  else createUser(session, parts)
+  grant(session, parts)
 }
 
 function revoke(session: AccountSession, parts: Parts): void {

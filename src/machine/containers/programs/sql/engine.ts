@@ -398,12 +398,12 @@ export function execute(session: Session, statement: string): SqlResult {
     if (statement === "") return done("")
     if (statement.length > statementLengthMax) stop("not simulated", statement.slice(0, 80))
     const text = (session.isPostgres ? folded(statement) : statement).replaceAll(/\s{20,}/g, " ")
-    // Only PostgreSQL shows the tag, and has no other statement for accounts.
-    if (runAccountStatement(session, statement.replaceAll(/\s{20,}/g, " "))) return done("ALTER ROLE")
     for (const [pattern, run] of forms) {
       const match = pattern.exec(text)
       if (match) return run(session, ...match.slice(1))
     }
+    // Only PostgreSQL shows the tag, and has no other statement for accounts.
+    if (runAccountStatement(session, statement.replaceAll(/\s{20,}/g, " "))) return done("ALTER ROLE")
     return { problem: "not simulated", name: statement.slice(0, 80) }
   } catch (error) {
     if (error instanceof Failure) return { problem: error.problem, name: error.message }

@@ -7,7 +7,7 @@ import { createNeededFiles, type NeededFile } from "../servers/needed-files.ts"
 import { isLoopbackList, loopback, type Handler } from "../servers/handler.ts"
 import type { OptionSpec } from "../../../options/getopt.ts"
 import { serverOptions } from "../../../options/server.ts"
-import { readData, runInitScripts, runStatement, secretFileError, secretOf } from "./storage.ts"
+import { isMariaDb, readData, runInitScripts, runStatement, secretFileError, secretOf } from "./storage.ts"
 import type { Data, SqlMemory, SqlReply, SqlRequest, SqlServer } from "./storage.ts"
 import { grantsOf, privilegesOn, superuserGrants } from "./privileges.ts"
 
@@ -17,8 +17,6 @@ export const mysqlSocket = "/var/run/mysqld/mysqld.sock"
 const entrypoint = (level: string, text: string): string => `${stamps.plain} [${level}] [Entrypoint]: ${text}\n`
 const logLine = (level: string, code: string, text: string, part = "Server"): string =>
   `${stamps.micro} 0 [${level}] [MY-${code}] [${part}] ${text}\n`
-
-const isMariaDb = ({ config }: SqlServer): boolean => "MARIADB_VERSION" in config.env
 
 /** MariaDB reads MARIADB_NAME first. */
 const setting = (server: SqlServer, name: string): string =>

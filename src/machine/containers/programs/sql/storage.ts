@@ -79,6 +79,8 @@ export function secretFileError(server: Script, prefix: RegExp): string | undefi
   return undefined
 }
 
+export const isMariaDb = ({ config }: SqlServer): boolean => "MARIADB_VERSION" in config.env
+
 /** Runs a statement and writes changed data to the data directory. `host` is where the client connects from. */
 export function runStatement(
   server: SqlServer,
@@ -111,6 +113,7 @@ export function runStatement(
     database,
     constants,
     isPostgres,
+    isMariaDb: isMariaDb(server),
   }
   const result = execute(session, statement)
   const { accounts } = session
