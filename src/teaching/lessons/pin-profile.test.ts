@@ -32,6 +32,10 @@ test.each([
   ["Windows line ends", `${head}spec:\n  cluster:\n    nodes: 2\n`.replaceAll("\n", "\r\n")],
   ["a byte order mark", `\uFEFF${head}spec:\n  cluster:\n    nodes: 2\n`],
   ["a spec in braces", `---\n${head}spec: {title: A}\n`],
+  ["a brace in the comment on spec", `${head}spec: # like {\n  title: A\n`],
+  ["a merge key", `${head}spec:\n  cluster:\n    <<: {nodes: 2}\n`],
+  ["carriage returns as line ends", `${head}spec:\n  cluster:\n    nodes: 2\n`.replaceAll("\n", "\r")],
+  ["braces in the comment on an empty cluster", `${head}spec:\n  cluster: # {x}\n    {}\n`],
   ["JSON", inJson({ title: "A" })],
   ["JSON with a cluster", inJson({ cluster: { nodes: 2 } })],
   ["JSON with an empty cluster", inJson({ cluster: {} })],
@@ -47,6 +51,10 @@ test.each(["kind: Scenario\nspec: {", "kind: Scenario\n", "kind: Pod\nspec: {a: 
   "%j stays as it is",
   (text) => expect(pinScenario(text, 1)).toBe(text),
 )
+
+test("pinning keeps the comments of ordinary YAML", () => {
+  expect(pinScenario(`${head}spec:\n  title: A # Short\n`, 1)).toContain("# Short")
+})
 
 const body = ':::run{until="true"}\n:::\n'
 const lesson = (cluster: string): string => `---\nid: a\ntitle: A\nlanguage: en\nminutes: 5\n${cluster}---\n${body}`

@@ -2,8 +2,9 @@
 // a stored file needs this to keep the profile that it ran on.
 import { positionsIn } from "../../core/api/yaml-positions.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
+import { toYaml } from "../../core/api/yaml-writer.ts"
 import { valueAt } from "../../core/base/json-path.ts"
-import { isObject, type Json } from "../../core/base/json.ts"
+import { equalJson, isObject, type Json } from "../../core/base/json.ts"
 import type { Files } from "./contract.ts"
 
 /** The files of a lesson, a scenario or an experiment, in which each cluster names its profile. */
@@ -28,14 +29,34 @@ const pinLesson = (text: string, profile: number): string =>
     valueAt(documentIn(head), ["minutes"]) === undefined ? head : withProfile(head, [], profile),
   )
 
-const documentIn = (yaml: string): Json | undefined => readDocuments(yaml).documents[0]?.value
+const documentIn = (yaml: string): Json | undefined => documentsIn(yaml)[0]
 
-/** `owner` is the path of the mapping that has the field `cluster`. */
+const documentsIn = (yaml: string): readonly Json[] => readDocuments(yaml).documents.map(({ value }) => value)
+
+/**
+ * `owner` is the path of the mapping that has the field `cluster`. An edit of the text keeps its comments, but can go
+ * wrong in unusual YAML, which is then written again from its value.
+ */
 function withProfile(yaml: string, owner: readonly string[], profile: number): string {
+  const [first = null, ...others] = documentsIn(yaml)
+  const mapping = valueAt(first, owner)
+  const { cluster = {} } = isObject(mapping) ? mapping : { cluster: null }
+  if (!isObject(cluster) || "profile" in cluster) return yaml
+  const expected = [withValue(first, [...owner, "cluster", "profile"], profile), ...others]
+  const edited = withProfileInserted(yaml, owner, profile)
+  return equalJson(documentsIn(edited), expected) ? edited : expected.map(toYaml).join("---\n")
+}
+
+function withValue(parent: Json | undefined, [key, ...path]: readonly string[], value: Json): Json {
+  if (key === undefined) return value
+  const fields = isObject(parent) ? parent : {}
+  return { ...fields, [key]: withValue(fields[key], path, value) }
+}
+
+function withProfileInserted(yaml: string, owner: readonly string[], profile: number): string {
   const path = [...owner, "cluster"]
   const cluster = valueAt(documentIn(yaml), path)
-  if (cluster === undefined) return withFirstField(yaml, owner, `cluster: {profile: ${profile}}`)
-  if (!isObject(cluster) || "profile" in cluster) return yaml
+  if (!isObject(cluster)) return withFirstField(yaml, owner, `cluster: {profile: ${profile}}`)
   if (Object.keys(cluster).length > 0) return withFirstField(yaml, path, `profile: ${profile}`)
   const at = offsetOfKey(yaml, path)
   return yaml.slice(0, at) + yaml.slice(at).replace("{", `{profile: ${profile}`)
