@@ -71,3 +71,13 @@ test("a run without requests has no count of failures, no rate and no percentile
     figure: { results: [{ value: null }, { value: null }, { value: null }] },
   })
 })
+
+test("a step that may fail is still warned of for other mistakes", () => {
+  const step = '{run: "echo {{ word }}; false"}, mayFail: true}'
+  const result = run(
+    ...small,
+    [/fault: .*/, `do: ${step}`],
+    ["  traffic:", "  params: {word: {value: '1'}}\n  traffic:"],
+  )
+  expect(result).toMatchObject({ status: "done", problems: [expect.stringContaining("is not replaced")] })
+})

@@ -43,8 +43,8 @@ export function noteResult(runState: RunState, path: string, error: string | und
 }
 
 /**
- * The warnings of a run so far, with paths into its script, such as "goals[0].expect". With `expectsFailures`, a step
- * that may fail gets none.
+ * The warnings of a run so far, with paths into its script, such as "goals[0].expect". With `expectsFailures`, the
+ * failure of a step that may fail is not one of them.
  */
 export function warningsOf(runState: RunState, { expectsFailures = false } = {}): readonly Problem[] {
   const read = readScenario(runState.script)
@@ -54,7 +54,7 @@ export function warningsOf(runState: RunState, { expectsFailures = false } = {})
   return [
     ...read.play.traffic.flatMap(({ input }, i) => at(`traffic[${i}].to`, trafficWarning(runState, input.id))),
     ...read.play.steps.flatMap((step, i) =>
-      expectsFailures && step.mayFail ? [] : at(`timeline[${i}]`, stepWarning(runState, step)),
+      at(`timeline[${i}]`, stepWarning(runState, step, expectsFailures && step.mayFail)),
     ),
     ...runState.suspicions.values().filter((problem) => problem !== null),
     ...read.play.goals.flatMap((goal, i) => at(`goals[${i}]`, goalWarning(runState, goal))),
@@ -74,11 +74,12 @@ function trafficWarning({ outside, traffic }: RunState, id: string): string | un
     : outside?.find(({ flow }) => flow.id === id)?.problem
 }
 
-function stepWarning({ steps, params }: RunState, { name, action }: TimelineStep): string | undefined {
+function stepWarning({ steps, params }: RunState, { name, action }: TimelineStep, mayFail = false): string | undefined {
   const state = steps.get(name)
   if (!state) return undefined
-  if (state.problem !== "") return state.problem.trim()
-  if (action.type === "fault" && faults[action.kind].hits === "pods" && state.affected.length === 0)
+  const hasFailed = state.problem !== ""
+  if (hasFailed && !mayFail) return state.problem.trim()
+  if (!hasFailed && action.type === "fault" && faults[action.kind].hits === "pods" && state.affected.length === 0)
     return `${action.kind} had no effect: its target had no running ${action.target.image === undefined ? "" : `${action.target.image} `}container that it could act on`
   const literal = [...state.line.matchAll(/\{\{\s*(\w+)\s*\}\}/g)].find(([, word = ""]) => Object.hasOwn(params, word))
   return literal && `${literal[0]} is not replaced in a shell command: use a kubectl step, or run.node`
