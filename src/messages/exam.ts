@@ -96,6 +96,7 @@ export const grading = {
   scenario: "Scenario: {{title}}",
   noScenario: "No scenario yet",
   manyScenarios: "These files contain several scenarios. Add only the one to grade against.",
+  secondScenario: "it has a scenario and no result; to grade against it, clear the sheet first",
   noArchive:
     "Earlier versions of this scenario could not be loaded, so results from an earlier release of Orrery may have the wrong points. Go online and add the files again.",
   files_one: "{{count}} result",

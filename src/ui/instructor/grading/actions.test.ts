@@ -68,7 +68,7 @@ vi.mock("../../../worker/grading/sheets/class-sheet.ts", () => ({
 vi.mock("../../../worker/grading/sheets/result-sheet.ts", () => ({
   diagnosedCell: undefined,
   gradeAll: async ({ archive }: { archive: unknown }, files: Texts) =>
-    files.map(({ file, text }) => ({ file, archive, ...JSON.parse(text) })),
+    files.map(({ file, text }) => ({ file, archive, ...JSON.parse(text ?? "{}") })),
 }))
 vi.mock("../../../worker/session/start-worker.ts", () => ({
   startWorker: () => ({
@@ -137,7 +137,15 @@ describe("added files", () => {
     })
   })
 
+  test("a zip does not replace the scenario that is loaded, and its row says so", async () => {
+    const { scenario: loaded } = await add({ "dns.zip": zipOf(built) })
+    const state = await add({ "ada.zip": zipOf({ "exam.yaml": scenario }) })
+    expect(state).toMatchObject({ scenario: loaded, scenarioFile: "dns.zip/dns/dns.yaml" })
+    expect(state.submissions).toEqual([{ file: "ada.zip", error: expect.stringContaining("clear the sheet") }])
+  })
+
   test.each([
+    ["results.zip", { "exam.yaml": scenario, "ada.txt": "https://example.com/#orrery2.abcdef" }],
     ["ada_12_3456_dns.zip", built],
     ["class/dns.zip", built],
     ["all.zip", { "ada_12_3456_dns.yaml": scenario }],

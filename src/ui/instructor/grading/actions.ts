@@ -80,7 +80,10 @@ export function addFiles(uploads: Iterable<Upload> | AsyncIterable<Upload>): voi
     const zipped: Source[] = []
     for await (const upload of uploads) {
       const ofScenario = await scenarioFilesIn(upload)
-      if (ofScenario) zipped.push(...ofScenario)
+      // A student can hand in such a zip too, so it never replaces the scenario that the class is graded against.
+      if (ofScenario && grading.getState().scenario)
+        read.push({ file: upload.name, error: translateMessage("grading>secondScenario") })
+      else if (ofScenario) zipped.push(...ofScenario)
       else if (isGradebookName(upload.name)) await chooseGradebook(upload.file, upload.name)
       else if (!isJunk(upload.name)) read.push(...(await readFile(upload)))
     }

@@ -12,6 +12,9 @@ export const isScenarioText = (text: string): boolean => /\bkind"?:\s*["']?Scena
 /** Every recording has this field, also in a result or a hand-in file. */
 export const hasRecording = (text: string): boolean => text.includes('"epochMicros"')
 
+/** A result can also be a link to a recording, in a file of its own. */
+const isRecordingLink = (text: string): boolean => /^\s*(https?:\/\/\S*#|#)?orrery\d+\./.test(text)
+
 export interface ScenarioZip {
   /** The paths of its scenarios, among `files`. */
   readonly scenarios: readonly [string, ...string[]]
@@ -23,7 +26,8 @@ export function readScenarioZip(name: string, bytes: Uint8Array): ScenarioZip | 
   if (accountOf(name) !== undefined) return undefined
   const files = authorFilesIn(name, bytes)
   const texts = files.map(([path, content]) => ({ path, text: decodeText(content) }))
-  if (texts.some(({ text }) => hasRecording(text) || text.includes('"OrreryHandIn"'))) return undefined
+  if (texts.some(({ text }) => hasRecording(text) || isRecordingLink(text) || text.includes('"OrreryHandIn"')))
+    return undefined
   const [first, ...others] = texts
     .filter(({ path, text }) => /\.ya?ml$/i.test(path) && isScenarioText(text))
     .map(({ path }) => path)
