@@ -4,7 +4,7 @@ import { fromBase64Url } from "../../core/base/base64.ts"
 import { isObject } from "../../core/base/json.ts"
 import { pinFiles, pinScenario } from "../../teaching/lessons/pin-profile.ts"
 import type { ExperimentSource, SettingValues } from "../../worker/protocol/experiment.ts"
-import { firstProfile, latestProfile } from "../../worker/protocol/time.ts"
+import { firstProfile, profileToPin } from "../../worker/protocol/time.ts"
 import { checksumLength, checksumOf, editParameter, linkDataMax } from "./scenario-link-data.ts"
 
 /** Undefined if the data is damaged. Punctuation that a link picks up at its end in a message is ignored. */
@@ -45,10 +45,11 @@ interface SourceInLink extends ExperimentSource {
 
 function sourceIn(text: string): ExperimentSource | undefined {
   try {
-    const { file, files, defaultProfile = firstProfile } = JSON.parse(text) as SourceInLink
+    const { file, files, defaultProfile } = JSON.parse(text) as SourceInLink
     const hasTexts = isObject(files) && Object.values(files).every((each) => typeof each === "string")
     if (!hasTexts || typeof file !== "string" || !Object.hasOwn(files, file)) return undefined
-    return { file, files: defaultProfile === latestProfile ? files : pinFiles(files, Number(defaultProfile)) }
+    const profile = profileToPin(typeof defaultProfile === "number" ? defaultProfile : undefined)
+    return { file, files: profile === undefined ? files : pinFiles(files, profile) }
   } catch {
     return undefined
   }

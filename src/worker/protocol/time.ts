@@ -8,7 +8,8 @@ import type { ClusterHistory } from "../../world/history/contract.ts"
 
 export { epochMicros, headStart } from "../../world/cluster/epoch.ts"
 export { delayedTime, type Delays } from "../../world/cluster/recording/retiming/delays.ts"
-export { earlierDefaultProfiles, firstProfile, latestProfile } from "../../world/cluster/profile-ids.ts"
+export { earlierDefaultProfiles, firstProfile, latestProfile, profileToPin } from "../../world/cluster/profile-ids.ts"
+export { inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
 export type { SavedBranch } from "../../core/sim/recording.ts"
 
 /** A saved cluster with all its branches, in its stored form, which is the only form that the page sees. */

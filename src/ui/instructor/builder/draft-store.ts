@@ -5,7 +5,7 @@ import { isObject } from "../../../core/base/json.ts"
 import type { DraftFiles } from "../../../worker/protocol/builder.ts"
 import { randomId } from "../../platform/random-id.ts"
 import { hostStorage, tabStorage } from "../../platform/storage.ts"
-import { firstProfile, latestProfile } from "../../../worker/protocol/time.ts"
+import { latestProfile, profileToPin } from "../../../worker/protocol/time.ts"
 import { pinScenario } from "../../../teaching/lessons/pin-profile.ts"
 
 export const emptyDraft: DraftFiles = {
@@ -35,14 +35,16 @@ const undoableMax = 200
 
 /** A draft in the browser's storage or in a backup. */
 export interface StoredDraft extends DraftFiles {
-  /** The profile that it ran on if its text names none. Up to 0.6.0, that was the first, and was not stored. */
+  /** The profile that it ran on if its text names none. */
   readonly defaultProfile?: number
 }
 
 export const toStored = (draft: DraftFiles): StoredDraft => ({ ...draft, defaultProfile: latestProfile })
 
-const fromStored = ({ defaultProfile = firstProfile, ...draft }: StoredDraft): DraftFiles =>
-  defaultProfile === latestProfile ? draft : { ...draft, scenario: pinScenario(draft.scenario, defaultProfile) }
+function fromStored({ defaultProfile, ...draft }: StoredDraft): DraftFiles {
+  const profile = profileToPin(defaultProfile)
+  return profile === undefined ? draft : { ...draft, scenario: pinScenario(draft.scenario, profile) }
+}
 
 const writeDraft = (id: string, draft: DraftFiles): boolean =>
   hostStorage.setItem(draftPrefix + id, JSON.stringify(toStored(draft)))

@@ -24,7 +24,7 @@ import { translateCatalog, translateSyllabus, translateTitle } from "../../../te
 import { headingText, requestedLanguage } from "./language.ts"
 import { errorText } from "../../platform/error-text.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
-import { firstProfile, latestProfile } from "../../../worker/protocol/time.ts"
+import { latestProfile, profileToPin } from "../../../worker/protocol/time.ts"
 
 /** A lesson, drill or syllabus from a URL, a folder or a zip. */
 export interface Imported {
@@ -159,8 +159,8 @@ export const importedAs = (key: string): Imported | undefined =>
 /** The files of a lesson or drill. Undefined, with an error on the course home, if they cannot be loaded. */
 export async function bundleOf(key: string): Promise<Files | undefined> {
   const imported = importedAs(key)
-  const profile = imported ? (imported.defaultProfile ?? firstProfile) : latestProfile
-  return profile === latestProfile ? writtenBundleOf(key) : bundleOnProfile(key, profile)
+  const profile = imported && profileToPin(imported.defaultProfile)
+  return profile === undefined ? writtenBundleOf(key) : bundleOnProfile(key, profile)
 }
 
 /** The same, with this profile wherever the files name none. */
