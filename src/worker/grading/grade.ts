@@ -24,6 +24,8 @@ import { incidentReport } from "../../world/scenarios/incident/report.ts"
 import { recordedPointsOf } from "./recorded-points.ts"
 import { DownloadError } from "../../core/base/download-error.ts"
 import { scenarioAsRecorded } from "./recorded-profile.ts"
+import { profileFlag } from "./sheets/profile-note.ts"
+import { wasOnOtherEngine } from "../../world/cluster/recording/earlier-engines.ts"
 
 /** A command in the instructor's scenario is malformed, which is never the student's fault. */
 export class ScenarioMistake extends Error {}
@@ -102,6 +104,9 @@ export function gradeRun(
   if (sitting && sitting.pauses > 0 && !allowsPausing(scenario.script))
     warnings.push("the exam forbids pausing, but the result reports a pause")
   warnings.push(...(seen?.warnings ?? []).filter((warning) => !warnings.includes(warning)))
+  const earlierProfile = asRecorded === given ? undefined : asRecorded.topology.profile
+  const isFromEarlierRelease = wasOnOtherEngine(submitted.saved)
+  if (earlierProfile !== undefined && !isFromEarlierRelease) warnings.push(profileFlag(earlierProfile))
   const forbidden = screened.violations
     .filter(({ at }) => isInTime(final, at))
     .map(({ at, ...action }) => ({ ...action, atSeconds: secondsAt(final, at) }))
@@ -119,7 +124,7 @@ export function gradeRun(
     ...(differences.length > 0 && { differences }),
     ...(recordedPoints !== scored.points && { recordedPoints }),
     ...(release === undefined ? {} : { scenarioRelease: release }),
-    ...(asRecorded !== given && { earlierProfile: asRecorded.topology.profile }),
+    ...(earlierProfile !== undefined && isFromEarlierRelease && { earlierProfile }),
     ...(seen?.warnings.length === 0 && {
       earlier: {
         version: versionOf(writtenRulesHash(submitted.saved.topology, start.body.script)),
@@ -150,7 +155,7 @@ function diagnosedIn(
 
 /** Grades a run against the version in its own recording. Undefined if that does not run, as before a correction. */
 function gradeAsSeen(
-  scenario: ScenarioFile,
+  { namesNoProfile: _namesNoProfile, ...scenario }: ScenarioFile,
   submitted: Submitted,
   { script }: Start,
 ): Omit<GradedRun, "file"> | undefined {

@@ -45,11 +45,10 @@ export function judgeExperiment(
   // Answers are compared as text, because a later release may no longer offer their values.
   const released = new Set(releases.flatMap(({ passing }) => passing.map(withSortedSettings)))
   if (claims.some(({ answer }) => released.has(withSortedSettings(answer)))) return { type: "passed" }
-  const answers = new Set(claims.map(({ answer }) => answer))
-  const verdict = passedOnAnyProfile(
-    step,
-    [...answers].map((answer) => readAnswer(step, answer)),
-  )
+  const valuesOf = (some: typeof claims): readonly (SettingValues | undefined)[] =>
+    [...new Set(some.map(({ answer }) => answer))].map((answer) => readAnswer(step, answer))
+  const ofOtherEngines = claims.filter(({ engines }) => engines.some((engine) => engine !== engineId))
+  const verdict = passedOnAnyProfile(step, valuesOf(claims), valuesOf(ofOtherEngines))
   if (verdict) return verdict
 
   // The values are now known to fail on this engine, and on each engine whose passing values were recorded.
@@ -61,7 +60,7 @@ export function judgeExperiment(
   })
   // Arrivals need no such care: they are even in every profile that 0.4.0 had.
   const withoutWarmUp = unsettled.filter(({ startsWhenReady }) => startsWhenReady).map(({ values }) => values)
-  const earlyVerdict = passedOnAnyProfile(step, withoutWarmUp, { startsWhenReady: true })
+  const earlyVerdict = passedOnAnyProfile(step, withoutWarmUp, withoutWarmUp, { startsWhenReady: true })
   if (earlyVerdict) return earlyVerdict
   const [claim] = unsettled
   if (!claim) return { type: "refuted" }
@@ -84,18 +83,22 @@ export const neighboursOf = (settings: readonly Setting[], chosen: SettingValues
       return beside.map((value) => ({ ...chosen, [name]: value }))
     })
 
-/** No recording says which profile an experiment ran on, so one that names none is tried on each default. */
+/**
+ * No recording says which profile an experiment ran on. If it names none, the `earlierAnswers`, which come from other
+ * engines, are also tried on each earlier default.
+ */
 function passedOnAnyProfile(
   { source }: ExperimentStep,
   answers: readonly (SettingValues | undefined)[],
+  earlierAnswers: readonly (SettingValues | undefined)[],
   options?: { readonly startsWhenReady: boolean },
 ): ExperimentVerdict | undefined {
-  const passesIn = (files: Files): boolean =>
-    answers.some((values) => passes({ source: { ...source, files } }, values, options))
-  if (passesIn(source.files)) return { type: "passed" }
+  const passesIn = (files: Files, tried: typeof answers): boolean =>
+    tried.some((values) => passes({ source: { ...source, files } }, values, options))
+  if (passesIn(source.files, answers)) return { type: "passed" }
   const earlierProfile = earlierDefaultProfiles.find((profile) => {
     const pinned = pinFiles(source.files, profile)
-    return pinned[source.file] !== source.files[source.file] && passesIn(pinned)
+    return pinned[source.file] !== source.files[source.file] && passesIn(pinned, earlierAnswers)
   })
   return earlierProfile === undefined ? undefined : { type: "passed", earlierProfile }
 }

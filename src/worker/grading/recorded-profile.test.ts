@@ -9,14 +9,16 @@ import type { LessonWork, Verification } from "../protocol/class-sheet.ts"
 import type { ExamResult } from "../protocol/grading.ts"
 import { grade } from "./grade.ts"
 import { hadOtherRules } from "./rules.ts"
-import { profileNote } from "./sheets/profile-note.ts"
+import { profileFlag, profileNote } from "./sheets/profile-note.ts"
 import { notesOf } from "./sheets/result-sheet.ts"
 import { verify } from "./verify.ts"
 
 /** Of the default profiles, only the first lacks the roles of RBAC. */
 const onFirstProfile = "!exists('ClusterRole', 'view')"
 
-describe("an exam that names no profile @slow", () => {
+const earlierEngine = "0123456789abcdef"
+
+describe("an exam that names no profile", () => {
   const text = examText.replace("exists('namespace', 'shop')", `$& && ${onFirstProfile}`)
   const scenario = scenarioOf(text)
   const takenOn = (profile: number): ExamResult =>
@@ -29,8 +31,15 @@ describe("an exam that names no profile @slow", () => {
     text: JSON.stringify(result),
   })
 
-  test("grades a result of the first profile on that one, with a note", async () => {
-    const result = takenOn(1)
+  test("grades this engine's result of the first profile on that one, with a flag", async () => {
+    const graded = await grade(scenario, submission(takenOn(1)))
+    expect(graded).toMatchObject({ status: "flagged", points: 5 })
+    expect(notesOf(graded)).toEqual([profileFlag(1)])
+  })
+
+  test("grades an earlier engine's result of the first profile on that one, with a note @slow", async () => {
+    const taken = takenOn(1)
+    const result = { ...taken, recording: { ...taken.recording, engine: earlierEngine } }
     const graded = await grade(scenario, submission(result))
     expect(graded).toMatchObject({ status: "ok", points: 5, earlierProfile: 1 })
     expect(notesOf(graded)).toEqual([profileNote(1)])
@@ -44,11 +53,11 @@ describe("an exam that names no profile @slow", () => {
     })
   })
 
-  test("grades a result of the latest profile without a note", async () => {
+  test("grades a result of the latest profile without a note @slow", async () => {
     expect(notesOf(await grade(scenario, submission(takenOn(6))))).toEqual([])
   })
 
-  test("does not let a result choose another profile, or overrule a file that names one", async () => {
+  test("does not let a result choose another profile, or overrule a file that names one @slow", async () => {
     expect(hadOtherRules(takenOn(2).recording, scenario)).toBe(true)
     const graded = await grade(scenarioOf(pinScenario(text, 6)), submission(takenOn(1)))
     expect(graded).toMatchObject({ points: 0 })
@@ -56,13 +65,13 @@ describe("an exam that names no profile @slow", () => {
   })
 })
 
-function verified(files: Files, attempt: LessonAttempt, record = attempt.record): Verification {
-  const clusters = [{ id: record.cluster, saved: savedOf(attempt.cluster) }]
+function verified(files: Files, attempt: LessonAttempt, changes: object = {}, record = attempt.record): Verification {
+  const clusters = [{ id: record.cluster, saved: { ...savedOf(attempt.cluster), ...changes } }]
   const work = JSON.parse(JSON.stringify({ record, clusters })) as LessonWork
   return verify({ ...work, type: "verify", assignment: "a", files, released: [] })
 }
 
-test("a lesson that names no profile is graded on the first if it was taken on that @slow", () => {
+test("a lesson that names no profile is graded on the first if it was taken on that", () => {
   const files = {
     "lesson.md": `---
 id: a
@@ -79,10 +88,16 @@ Create a namespace.
   }
   const attempt = new LessonAttempt(pinFiles(files, 1), "a")
   attempt.enter("kubectl create namespace one")
-  expect(verified(files, attempt)).toMatchObject({ points: 1, flags: [], notes: [profileNote(1)], earlier: undefined })
+  expect(verified(files, attempt)).toMatchObject({ points: 1, flags: [profileFlag(1)], notes: [] })
+  expect(verified(files, attempt, { engine: earlierEngine })).toMatchObject({
+    points: 1,
+    flags: [],
+    notes: [profileNote(1)],
+    earlier: undefined,
+  })
 })
 
-test("values that pass on the first profile count if the experiment names none @slow", () => {
+test("values that pass on the first profile count only from an earlier engine, if the experiment names none", () => {
   const experiment = experimentLesson["size.yaml"]
     .replace("profile: 4, ", "")
     .replace(/expect: (.*)\}/, `expect: "$1 && ${onFirstProfile}"}`)
@@ -90,5 +105,10 @@ test("values that pass on the first profile count if the experiment names none @
   const attempt = new LessonAttempt(files, "a")
   attempt.cluster.sendToRunner({ type: "play/answer", id: "size", answer: "replicas=3" })
   const record = { ...attempt.record, earned: { "experiment:size": "a" } }
-  expect(verified(files, attempt, record)).toMatchObject({ points: 1, flags: [], notes: [profileNote(1)] })
+  expect(verified(files, attempt, {}, record)).toMatchObject({ points: 0, flags: { length: 1 } })
+  expect(verified(files, attempt, { earlierEngines: [earlierEngine] }, record)).toMatchObject({
+    points: 1,
+    flags: [],
+    notes: [profileNote(1)],
+  })
 })

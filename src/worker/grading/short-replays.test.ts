@@ -117,6 +117,16 @@ describe("a lesson", () => {
       { assignment: "l", error: expect.stringContaining("its recording is damaged") },
     ],
     [
+      "keeps the flag on a refuted claim if another recording is missing",
+      {
+        ...from(
+          recorded(readTopology(lesson.cluster) as Topology, { type: "play/start", script: lesson.script, seed: 1 }),
+        ),
+        record: { ...record, earned: { "check:a": "a", "check:b": "gone" } },
+      },
+      { error: expect.stringMatching(/its recording is missing; .* the task a, which the replay does not confirm/) },
+    ],
+    [
       "cannot be graded from a newer release",
       from({ ...saved, version: 99 }),
       { error: expect.stringContaining("could not be graded") },

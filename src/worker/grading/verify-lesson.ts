@@ -25,7 +25,8 @@ import { hasOtherHistory } from "./replay.ts"
 import { lessonDifferences } from "./lesson-differences.ts"
 import { replayNotes } from "./sheets/replay-notes.ts"
 import { clusterAsRecorded } from "./recorded-profile.ts"
-import { profileNote } from "./sheets/profile-note.ts"
+import { profileFlag, profileNote } from "./sheets/profile-note.ts"
+import { wasOnOtherEngine } from "../../world/cluster/recording/earlier-engines.ts"
 
 export function verifyLesson(work: LessonWork): VerifiedWork {
   const { assignment } = work
@@ -38,10 +39,16 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
   const pointsMax = tasks.length - namesOf(tasks, "excused").length
   const refuted = namesOf(tasks, "refuted")
   const isConfirmed = refuted.length + namesOf(tasks, "unrecorded").length === 0
+  const ofThisRelease = recordings.filter(({ saved }) => !wasOnOtherEngine(saved))
+  const flags = [
+    ...(isEdited ? [otherHistory] : []),
+    ...(refuted.length > 0 && (recordings.length > 0 || points > 0) ? [refutation(refuted, recordings)] : []),
+    ...recordedProfiles(lesson, ofThisRelease).map(profileFlag),
+  ]
   // A claim without a recording is not refuted, so it does not lead to a 0.
   const isDamaged = refuted.length > 0 && recordings.length < work.clusters.length
   if (points === 0 && (isDamaged || namesOf(tasks, "unrecorded").length > 0))
-    throw new Error(`its recording is ${isDamaged ? "damaged" : "missing"}`)
+    throw new Error([`its recording is ${isDamaged ? "damaged" : "missing"}`, ...flags].join("; "))
   const differences = refuted.length > 0 ? recordings.flatMap((each) => lessonDifferences(lesson, each)) : []
   const lostToEngine = namesOf(tasks, "engineDiffers").length + (hasOtherEngine(recordings) ? refuted.length : 0)
   const score = {
@@ -54,7 +61,7 @@ export function verifyLesson(work: LessonWork): VerifiedWork {
     assignment,
     ...score,
     passed: tasks.length > 0 ? points === pointsMax : record.doneAt !== undefined && current !== undefined,
-    flags: [...(isEdited ? [otherHistory] : []), ...(refuted.length > 0 ? [refutation(refuted, recordings)] : [])],
+    flags,
     notes: [...replayNotes(score), ...experimentNotes(tasks, work), ...notesOn(lesson, record, tasks, recordings)],
     earlier: isConfirmed ? earlierVersion(lesson, record, tasks, recordings) : undefined,
     // A claim that does not count says nothing about where the student got stuck.
@@ -164,15 +171,22 @@ function notesOn(
   ]
 }
 
-/** The default profiles of earlier releases on which a recording was replayed, or an experiment passed. */
+/** The default profiles of earlier releases on which these recordings are replayed. */
+function recordedProfiles(lesson: Lesson, recordings: readonly LessonRecording[]): readonly number[] {
+  const clusters = recordings.map(({ saved }) => clusterAsRecorded(lesson, saved.topology))
+  return [...new Set(clusters.flatMap((cluster) => (cluster === lesson.cluster ? [] : Number(cluster["profile"]))))]
+}
+
+/** The default profiles on which work from an earlier release was replayed, or its experiment passed. */
 function earlierProfiles(
   lesson: Lesson,
   tasks: readonly Task[],
   recordings: readonly LessonRecording[],
 ): readonly number[] {
-  const ofRecordings = recordings
-    .map(({ saved }) => clusterAsRecorded(lesson, saved.topology))
-    .flatMap((cluster) => (cluster === lesson.cluster ? [] : Number(cluster["profile"])))
+  const ofRecordings = recordedProfiles(
+    lesson,
+    recordings.filter(({ saved }) => wasOnOtherEngine(saved)),
+  )
   const ofExperiments = tasks.flatMap(({ verdict }) =>
     verdict?.type === "passed" ? (verdict.earlierProfile ?? []) : [],
   )

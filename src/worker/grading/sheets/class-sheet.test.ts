@@ -251,7 +251,7 @@ test.each<[string, readonly Verification[], object]>([
   [
     "a run fails beside one without points",
     [work({ points: 0 }), failed],
-    { ungraded: ["quiz"], total: null, work: [] },
+    { total: 0, work: [{ points: 0 }], flags: [failed.error] },
   ],
   ["a run fails beside one with points", [work(), failed], { total: 12.5, flags: [failed.error] }],
   ["a run of no known assignment fails", [lesson, { error: "damaged" }], { ungraded: ["quiz"], total: null }],
@@ -267,18 +267,30 @@ test("without a syllabus, an assignment whose only run has failed gets a column"
 })
 
 test.each([
-  [{ text: '{"kind": "OrreryHandIn", "vers' }, null],
-  [{ text: '{"kind": "ExamResult", "version": 2}' }, null],
-  [{ error: "the file is larger than 50 MB" }, null],
-  [{ text: '{"name": "my-project"}' }, 12.5],
-])("a student's second file %j leaves the total %s", async (second, total) => {
+  [{ text: '{"kind": "OrreryHandIn", "vers' }, 1],
+  [{ text: '"epochMicros"' }, 1],
+  [{ text: '{"kind": "ExamResult", "version": 2}' }, 1],
+  [{ error: "the file is larger than 50 MB" }, 1],
+  [{ text: '{"name": "my-project"}' }, 0],
+])("a student's second file %j leaves a verified 0 and the total, with %i flags", async (second, flags) => {
   const files = [file("Ann", [{ id: "1" }], {}, "ann_12_345_a.json"), { file: "ann_12_346_b.json", ...second }]
+  const { students } = await gradeClass(
+    course,
+    files,
+    poolOf(() => work({ points: 0 })),
+  )
+  expect(students).toMatchObject([{ total: 0, work: [{ points: 0 }], flags: { length: flags } }])
+  expect(students[0]).not.toHaveProperty("ungraded")
+})
+
+test("a student whose only hand-in file is damaged is not graded", async () => {
+  const files = [{ file: "ann_12_345_a.json", text: '{"kind": "OrreryHandIn", "vers' }]
   const { students } = await gradeClass(
     course,
     files,
     poolOf(() => work()),
   )
-  expect(students).toMatchObject([{ total, flags: { length: total === null ? 1 : 0 } }])
+  expect(students).toMatchObject([{ total: null, ungraded: ["week-1", "quiz"] }])
 })
 
 test("a thread that dies leaves its run's assignment without a grade", async () => {

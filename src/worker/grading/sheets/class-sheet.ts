@@ -10,9 +10,9 @@ import type {
   VerifyRequest,
   Account,
 } from "../../protocol/class-sheet.ts"
-import { countedWork } from "./counted-work.ts"
+import { countedWork, hasCountingRun } from "./counted-work.ts"
 import { stuckSteps, wrongPredictions } from "./insights.ts"
-import { withMissingRuns } from "./missing-runs.ts"
+import { lacksRunToGrade, withMissingRuns } from "./missing-runs.ts"
 import { runInPool, type Pool } from "./pool.ts"
 import { groupByStudent, type Student } from "./students.ts"
 import type { Found } from "./unpack.ts"
@@ -146,9 +146,16 @@ function rowOf(
     flags: [...flags, ...errors.map(({ error }) => error)],
     notes: [...notes, ...ignored],
   }
-  for (const assignment of assignments)
-    if (assignment.kind !== "lesson") row = withMissingRuns(row, assignment, student, runsOf(assignment.id))
-  return withTotal(row, columns, [...errors, ...(row.attemptsWithoutRun ?? []), ...(student.hasUnreadWork ? [{}] : [])])
+  const withAttempts = assignments.filter((assignment) => assignment.kind !== "lesson")
+  for (const assignment of withAttempts) row = withMissingRuns(row, assignment, student, runsOf(assignment.id))
+  const missing = withAttempts
+    .filter((assignment) => lacksRunToGrade(assignment, student, runsOf(assignment.id)))
+    .map(({ id }) => ({ assignment: id }))
+  const hasResult = (id: string): boolean => {
+    const assignment = withAttempts.find((each) => each.id === id)
+    return assignment ? hasCountingRun(assignment, student, runsOf(id)) : runsOf(id).length > 0
+  }
+  return withTotal(row, columns, [...errors, ...missing, ...(student.hasUnreadWork ? [{}] : [])], hasResult)
 }
 
 /** An unedited run under the student's own name counts before any other, and then the one with the best result. */

@@ -35,15 +35,22 @@ export function handedInHistory(
   return { assignment, runs: [...records.values()] }
 }
 
+function judgeAll(assignment: RunAssignment, student: Student, all: readonly VerifiedWork[]): readonly Judged[] {
+  const history = handedInHistory(assignment, student, all)
+  const records = new Map(history.runs.map((run) => [run.startedAt, run]))
+  return all.map((work) => judge(history, work, work.attempt && records.get(work.attempt.startedAt)))
+}
+
+export const hasCountingRun = (assignment: RunAssignment, student: Student, all: readonly VerifiedWork[]): boolean =>
+  judgeAll(assignment, student, all).some(({ why }) => why === undefined)
+
 /** The runs that can count, each with notes on the others. If none can, one of the others stands in with no points. */
 export function countedWork(
   assignment: RunAssignment,
   student: Student,
   all: readonly VerifiedWork[],
 ): readonly VerifiedWork[] {
-  const history = handedInHistory(assignment, student, all)
-  const records = new Map(history.runs.map((run) => [run.startedAt, run]))
-  const judged = all.map((work) => judge(history, work, work.attempt && records.get(work.attempt.startedAt)))
+  const judged = judgeAll(assignment, student, all)
   const counted = judged.flatMap(({ work, why }) => (why === undefined ? [work] : []))
   const others = judged.filter(({ why }) => why !== undefined).toSorted((a, b) => shareOf(b.work) - shareOf(a.work))
   const [best] = others

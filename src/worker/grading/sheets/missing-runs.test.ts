@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
 import { countingRuns, drawOf } from "./attempts.ts"
-import { withMissingRuns } from "./missing-runs.ts"
+import { lacksRunToGrade, withMissingRuns } from "./missing-runs.ts"
 
 const assignment = { id: "drill", kind: "drill", seed: 1, attempts: 3 }
 const draw = drawOf(assignment as never, "Ada")
@@ -35,6 +35,16 @@ test.each([
   expect(rowWith([record], points).work).toMatchObject([
     { flags: [], notes: [], [list]: [expect.stringContaining(missing(1))] },
   ])
+})
+
+test.each([
+  [ended(0), false],
+  [ended(1), true],
+  [run({ inputs: 4, score: { points: 0, pointsMax: 4 } }), true],
+])("whether the missing run %j may have points is %s", (record, expected) => {
+  expect(lacksRunToGrade(assignment as never, { name: "Ada", runs: [record], clusters: [] } as never, [])).toBe(
+    expected,
+  )
 })
 
 test("a gap in the numbers is a missing run, up to the limit of attempts", () => {

@@ -24,6 +24,30 @@ interface MissingRun {
 /** An edited file can claim any number of attempts. */
 const listedMax = 10
 
+function missingRuns(
+  assignment: RunAssignment,
+  student: Student,
+  verified: readonly VerifiedWork[],
+): readonly MissingRun[] {
+  const history = handedInHistory(assignment, student, verified)
+  const draw = drawOf(assignment, student.name)
+  const handedIn = new Set(student.clusters.map(({ cluster }) => attemptStartIn(cluster)))
+  const logged = attemptsOf(history, draw)
+    .filter(({ startedAt }) => !handedIn.has(startedAt))
+    .map((record) => ({ number: numberOf(history, record), record }))
+  return [...unloggedAttempts(history, draw), ...logged].slice(0, listedMax)
+}
+
+/** Whether a run is missing that may have points. One that ended with 0, by the student's own log, has none. */
+export const lacksRunToGrade = (
+  assignment: RunAssignment,
+  student: Student,
+  verified: readonly VerifiedWork[],
+): boolean =>
+  missingRuns(assignment, student, verified).some(
+    ({ record }) => record?.endedAt === undefined || record.score?.points !== 0,
+  )
+
 /** Adds a flag for each missing run that may have cost the student points, and a note for each other. */
 export function withMissingRuns(
   row: Omit<StudentRow, "total">,
@@ -31,13 +55,7 @@ export function withMissingRuns(
   student: Student,
   verified: readonly VerifiedWork[],
 ): Omit<StudentRow, "total"> {
-  const history = handedInHistory(assignment, student, verified)
-  const draw = drawOf(assignment, student.name)
-  const handedIn = new Set(student.clusters.map(({ cluster }) => attemptStartIn(cluster)))
-  const logged = attemptsOf(history, draw)
-    .filter(({ startedAt }) => !handedIn.has(startedAt))
-    .map((record) => ({ number: numberOf(history, record), record }))
-  const missing: readonly MissingRun[] = [...unloggedAttempts(history, draw), ...logged].slice(0, listedMax)
+  const missing = missingRuns(assignment, student, verified)
   if (missing.length === 0) return row
 
   const listed = missing.map(({ number }) => ({ assignment: assignment.id, attempt: number }))

@@ -28,7 +28,7 @@ export interface Student {
   readonly runs: readonly RunRecord[]
   /** Each with the name on its file. */
   readonly clusters: readonly { readonly cluster: HandedInCluster; readonly name: string }[]
-  /** Whether a file that may have their work could not be read. A flag names it. */
+  /** Whether they have no readable hand-in file, and a file that may have their work could not be read. */
   readonly hasUnreadWork: boolean
   readonly flags: readonly string[]
   readonly notes: readonly string[]
@@ -134,6 +134,8 @@ function merge(entries: readonly Entry[]): Student {
   const errorOf = ({ file, read }: Entry): readonly string[] =>
     read?.ok === false ? [`${baseName(file)}: ${read.error}`] : []
   const isUnreadWork = ({ isLost }: Entry): boolean => isLost || files.length === 0
+  // A result file has one exam, but a hand-in file has all of a student's work.
+  const hasHandIn = files.some(({ clusters }) => clusters.every(({ result }) => !result))
   const errors = entries.filter(isUnreadWork).flatMap(errorOf)
   const harmlessErrors = entries.filter((entry) => !isUnreadWork(entry)).flatMap(errorOf)
   const otherTypes = entries.filter(({ read }) => !read).map(({ file }) => baseName(file))
@@ -154,7 +156,7 @@ function merge(entries: readonly Entry[]): Student {
     results: new Map(Object.entries(progress.scenarios)),
     runs: mergeRunRecords(...files.map(({ runs }) => runs)),
     clusters: furthestSaves(files),
-    hasUnreadWork: entries.some(isUnreadWork),
+    hasUnreadWork: !hasHandIn && entries.some(isUnreadWork),
     flags: [
       ...firstFew(errors),
       ...(files.length + errors.length === 0 ? [`no hand-in file, only ${firstFew(otherTypes).join(", ")}`] : []),

@@ -1,5 +1,5 @@
 // Work that could not be graded is not a 0, so it has no points, and its student has no total.
-import { shareOf, totalPercent } from "../../../teaching/lessons/standing.ts"
+import { totalPercent } from "../../../teaching/lessons/standing.ts"
 import type { Column, StudentRow } from "../../protocol/class-sheet.ts"
 
 /** Something that a student did, and that could not be graded. */
@@ -9,16 +9,16 @@ export interface Failure {
 }
 
 /**
- * Completes a row with its total, and with the assignments that these failures leave without a grade. Points from other
- * work on the same assignment stand. A 0 does not, because the work that failed may be better.
+ * Completes a row with its total, and with the assignments that these failures leave without a grade. A verified
+ * result on the same assignment stands, even a 0. The 0 of a run that does not count is no such result.
  */
 export function withTotal(
   row: Omit<StudentRow, "total">,
   columns: readonly Column[],
   failures: readonly Failure[],
+  hasResult: (assignment: string) => boolean,
 ): StudentRow {
-  const hasPoints = (id: string): boolean => row.work.some((work) => work.assignment === id && shareOf(work) > 0)
-  const open = columns.filter(({ id }) => !hasPoints(id) && failures.some(({ assignment = id }) => assignment === id))
+  const open = columns.filter(({ id }) => !hasResult(id) && failures.some(({ assignment = id }) => assignment === id))
   const ungraded = open.map(({ id }) => id)
   const work = row.work.filter(({ assignment }) => !ungraded.includes(assignment))
   const withheld = row.work.filter((each) => !work.includes(each))

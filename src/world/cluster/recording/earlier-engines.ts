@@ -7,6 +7,8 @@ import { earlierEnginesMax } from "./limits.ts"
 /** Every engine that has saved a recording, oldest first. */
 export const enginesOf = ({ earlierEngines = [], engine }: Saved): readonly string[] => [...earlierEngines, engine]
 
+export const wasOnOtherEngine = (saved: Saved): boolean => enginesOf(saved).some((engine) => engine !== engineId)
+
 /** Only the recordings that need this field get it. */
 export function earlierEnginesField(
   savedBy: readonly string[],
