@@ -61,3 +61,18 @@ test("a finding says whether it is certain, and where it is", () => {
     paths: [{ name: "web", gates: [{ name: "lesson:Image", state: "stopped" }] }],
   })
 })
+
+test.each([
+  ["conflict markers", "kind: A\n<<<<<<< HEAD\na: 1\n=======\na: 2\n", 3],
+  ["no separator", "kind: A\na: 1\nkind: B\n", 3],
+  ["a stray word", "kind: A\n---\nEOF\n", 3],
+])("a manifest file with %s is a fault, although a pasted text may have it", (_, text, line) => {
+  startWith({})
+  const startOf = (name: string) =>
+    testStartOf([
+      { name: "a.yaml", text: "kind: A" },
+      { name, text },
+    ])
+  expect(startOf("b.yaml")).toMatchObject({ outcome: "fault", json: { faults: [{ file: "b.yaml", line }] } })
+  expect(startOf("-").outcome).toBe("started")
+})

@@ -7,6 +7,7 @@ import { focusOf, type Track } from "../teaching/path/contract.ts"
 import { rankedFor, stopsAnywhere, type Finding, type StartReport } from "../worker/protocol/start-test.ts"
 import { testStart } from "../worker/session/start-test/test-start.ts"
 import type { ManifestFile } from "./application-files.ts"
+import { syntaxFaultIn } from "./file-syntax.ts"
 
 interface Place {
   readonly file: string
@@ -33,7 +34,7 @@ export function testStartOf(files: readonly ManifestFile[]): StartOfFiles {
     const error = result?.error ?? ""
     return { outcome: "refused", verdict: error, findings: [], paths: [], assumptions: [], json: { error } }
   }
-  const report = result.value
+  const report = withSyntaxFaults(result.value, files)
   const placeOf = (line: number): Place => placeIn(files, line)
   const outcome = outcomeOf(report)
   const notices = report.notices.map(({ line, text }) => `${prefix(placeOf(line))}${text}`)
@@ -47,6 +48,19 @@ export function testStartOf(files: readonly ManifestFile[]): StartOfFiles {
     assumptions: rankedFor(report.observations[0]?.symptom, report.assumptions).map(({ text }) => text),
     json: jsonOf(report, placeOf),
   }
+}
+
+/** Only for a report that would otherwise pass. Its paths are then about a text that kubectl never gets. */
+function withSyntaxFaults(report: StartReport, files: readonly ManifestFile[]): StartReport {
+  if (["fault", "refused"].includes(outcomeOf(report))) return report
+  let linesBefore = 0
+  const findings = files.flatMap((file) => {
+    const [fault, offset] = [syntaxFaultIn(file), linesBefore]
+    const length = file.text.split("\n").length
+    linesBefore += length + 1
+    return fault ? [{ ...fault, line: offset + Math.min(fault.line ?? 1, length) }] : []
+  })
+  return findings.length > 0 ? { ...report, findings, tracks: [], assumptions: [] } : report
 }
 
 function outcomeOf(report: StartReport): StartOfFiles["outcome"] {

@@ -24,7 +24,7 @@ export const share = {
   sandboxWith: "Sandbox: {{subject}}",
   forget: "Delete",
   confirmForget: "Delete, and lose any points in it?",
-  forgotten: "Deleted. You can undo this until you close or reload the page.",
+  forgotten: "Deleted. You can undo this until you close this tab.",
   undoForget: "Undo",
   none: "No saved clusters.",
   file: "Open a file…",

@@ -27,7 +27,7 @@ export const sharing = {
     exam: "There is no HTML, because an embed cannot hold a graded exam.",
   },
   secrets: {
-    replaced: "Placeholders replace the private values in {{names}}.",
+    replaced: "Placeholders replace the private values in {{names}}. All other text is shared as you wrote it.",
     included: "Anyone with the link or the file can read the private values in {{names}}.",
     include: "Include the real values",
     differs:

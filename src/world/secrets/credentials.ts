@@ -89,7 +89,7 @@ function bareScalar(rest: string, before: string): string {
   const isInBraces = /[{[][^}\]]*$/.test(before)
   const isInQuotes = /["']/.test(before)
   const [line] = /^.*/.exec(rest) as RegExpExecArray
-  const [value = ""] = line.split(isInBraces ? /[,}\]]|\\n| #/ : isInQuotes ? /["']|\\n| #/ : / #/)
+  const [value = ""] = line.split(isInBraces ? /[,}\]]|\\n| #/ : isInQuotes ? /["']|\\n| #/ : /\\n| #/)
   // A property of an object in a program.
   return /^[\w.]+[,;]$/.test(value.trim()) ? "" : value.trimEnd()
 }
@@ -97,7 +97,7 @@ function bareScalar(rest: string, before: string): string {
 function bareWord(rest: string, before: string): string {
   const quote = /(["'])[\w-]*=?$/.exec(before)?.[1]
   const end = quote
-    ? new RegExp(`\\\\*${quote}|\\n`)
+    ? new RegExp(`\\\\*${quote}|\\n|\\\\+n`)
     : isCommand(rest, before)
       ? /[\s"';&|<>]|\\+[n"]/
       : /[\s"']|\\+[n"]/
@@ -127,6 +127,7 @@ const beforeValue: readonly (readonly [RegExp, Syntax])[] = [
   ],
   [new RegExp(String.raw`(?<![\w-])(?<name>--[\w-]{2,80})${nextItem}(?![-<|>&;]|["']-)`, "g"), "word"],
   [/^[ \t]*(?<name>requirepass|masterauth) +/gm, "word"],
+  [/\bdefine\( *['"](?<name>\w{2,80})['"] *, */g, "word"],
   [/^ENV +(?<name>\w{2,80}) +/gm, "word"],
   [/\b(?<name>PASSWORD|password) +(?=')/g, "word"],
 ]
@@ -138,15 +139,17 @@ const valueFirst = new RegExp(
 )
 
 /** A program, and its arguments up to a flag, on a command line or in a list. */
-const flagOf = (program: string, flag: string): string =>
-  String.raw`\b(?:${program})\b(?:.|\n *-){0,400}?[ "',]${flag}`
+const flagOf = (program: string, flag: string): string => String.raw`\b(?:${program})\b(?:.|\n *-){0,400}?[ "',]${flag}`
 
 const argument = String.raw`["']?((?<=")[^"\n]+|(?<=')[^'\n]+|[^\s"',;&|\]]+)`
+
+/** What is encoded is meant for a Secret, but may be a name as well as a password. */
+export const encodingCommand = "a base64 command"
 
 /** Each has the password as its last group. */
 const passwords: readonly (readonly [name: string, pattern: RegExp])[] = [
   ["a URL", /:\/\/[^\s/:@"']{0,200}:(?!\d+[/?,;])([^\s"'@]{1,400}(?:@[^\s"'@/,]{0,200}){0,5})(?=@)/g],
-  ["a URL", /:\/\/([\w-]{20,400})(?=@)/g],
+  ["a URL", /:\/\/((?=[\w-]*\d)[\w-]{10,400})(?=@)/g],
   ["a URL", /\w:([^\s"':]{1,400})(?=@(?:tcp|unix)\()/g],
   ["a curl command", /\bcurl\b.{0,400}? (?:-u|--user)[ =]?["']?[^\s:]{1,200}:([^\s"']+)/g],
   [
@@ -156,8 +159,24 @@ const passwords: readonly (readonly [name: string, pattern: RegExp])[] = [
   ["a redis-cli command", new RegExp(flagOf("redis-cli", "-a") + nextItem + argument, "g")],
   ["a docker command", new RegExp(flagOf("(?:docker|podman) login", "-p +") + argument, "g")],
   ["a login command", new RegExp(String.raw`\becho +(?:-n +)?${argument}(?=["']? *\|.{0,400}--password-stdin)`, "g")],
+  ["an XML element", /<(?:\w{0,40}[pP]assword|secret|token)>([^<\n]{1,400})(?=<\/)/g],
+  [
+    "an htpasswd command",
+    new RegExp(
+      String.raw`\bhtpasswd +(?:-\w+ +)*-\w*b\w* +(?:[^\s|;&>]+ +){1,3}${argument}(?=["']? *(?:[|;&>)]|$))`,
+      "gm",
+    ),
+  ],
+  ["a .pgpass file", /^[\w.*-]{1,200}:(?:\d{4,5}|\*):[\w*-]{1,80}:[\w*-]{1,80}:(\S+)$/gm],
+  [
+    encodingCommand,
+    new RegExp(
+      String.raw`\b(?:echo|printf) +(?:-n +|["']?%s["']? +)?${argument}(?=["']? *\| *base64(?! +(?:-d|-D|--decode)))`,
+      "g",
+    ),
+  ],
   ["an SQL statement", /\bidentified (?:with \w+ )?by '([^'\n]+)/gi],
-  ["an Authorization header", /\b(?:Bearer|Basic) +(?=[\w+/.=-]*[\dA-Z=])([\w+/.=-]{12,})/g],
+  ["an Authorization header", /\b(?:Bearer|Basic) +(?=[\w+/.=-]+[\dA-Z=])([\w+/.=-]{8,})/g],
   ["a private key", /PRIVATE KEY-----(?:\s|\\+n)+([^-]{16,20000}[\w=])(?=(?:\s|\\+n)+-----END)/g],
 ]
 

@@ -1,12 +1,16 @@
-// Reaches the texts inside a text: base64, as in a Secret's `data`, and the archives in which dropped folders are recorded.
+// Reaches the texts inside a text: base64, files in JSON strings, and the archives of dropped folders.
 import { base64OfBytes, bytesIn } from "../../core/base/base64.ts"
 import { fileBytesOf, fileTextOf, isBinary } from "../../core/base/binary-text.ts"
+import { parseJson } from "../../core/base/json.ts"
 import { readTar, writeTar } from "../../core/base/tar-format.ts"
 import { gunzip, gzip, isGzip } from "../../machine/shell/gzip.ts"
 
 /** Base64 on one line, or wrapped as the `base64` command does. */
 export const base64Run =
   /(?<![A-Za-z\d+/])(?:(?:[A-Za-z\d+/]{64}|[A-Za-z\d+/]{76})\r?\n[ \t]*(?=[A-Za-z\d+/=]+(?![\w:.-])))*[A-Za-z\d+/]+={0,2}/g
+
+/** With line breaks, it is a file in a manifest that is written as JSON. */
+const jsonString = /"[^"\\\n]*(?:\\.[^"\\\n]*)*"/g
 
 /** A chart's archive, in a dropped folder, with a Secret that holds encoded credentials. */
 const depthMax = 8
@@ -51,8 +55,14 @@ export function mapTexts(text: string, change: (plain: string) => string, depth 
     const changed = plain !== "" && (isReadable(plain) || isGzip(plain) || isTar(plain)) ? inner(plain) : plain
     return changed === plain ? run : encoded(changed)
   }
+  const innerOfString = (literal: string): string => {
+    const plain = literal.includes("\\n") ? parseJson(literal) : undefined
+    const changed = typeof plain === "string" ? inner(plain) : plain
+    return changed === plain ? literal : JSON.stringify(changed)
+  }
   // The digits of an archive are not text, and could spell a short value by chance.
-  return (text.startsWith("H4sI") && isBase64(text) ? text : change(text)).replaceAll(base64Run, innerOfBase64)
+  const changed = text.startsWith("H4sI") && isBase64(text) ? text : change(text)
+  return changed.replaceAll(jsonString, innerOfString).replaceAll(base64Run, innerOfBase64)
 }
 
 /** A text, and every text that is encoded in it. */

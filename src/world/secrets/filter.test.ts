@@ -44,6 +44,18 @@ describe("a password is found by its form", () => {
     "ENV DB_PASSWORD #",
     "echo # | docker login -u me --password-stdin",
     "STRIPE_KEY=#",
+    "echo -n '#' | base64",
+    "kubectl create secret db --from-literl=a=$(printf %s # | base64 -w0)",
+    "kubectl create secret db --from-literl=a=#",
+    "kind: secret\nspec:\n  stringdata: {a: '#'}",
+    "htpasswd -bc auth admin #",
+    "curl -H 'Authorization: Bearer #' web",
+    "SENTRY_DSN=https://#@sentry.example/1",
+    "db:5432:shop:app:#",
+    "define( 'DB_PASSWORD', '#' );",
+    "<password>#</password>",
+    String.raw`{"data":{"redis.conf":"port 6379\nrequirepass #\nsave 60"}}`,
+    String.raw`{"data":{"app.properties":"db.password=#\ndb.host=db\n"}}`,
     "- name: DB_PASS_PROD\n  value: #",
     "sessionSecret: #",
     "curl -s -u admin:# web",
@@ -55,6 +67,10 @@ describe("a password is found by its form", () => {
   ])("%j", (form) => {
     const withLast = (value: string) => form.replace(/#(?![^]*#)/, value)
     expect(replaced(withLast("Tr0ub4dor-3"))).toBe(withLast("hidden1"))
+  })
+
+  test.each(["hunter2", "swordfish", "abc"])("also directly after a flag: %s", (password) => {
+    expect(replaced(`MYSQL_PWD=${password}; mysql -p${password}`)).toBe("MYSQL_PWD=hidden1; mysql -phidden1")
   })
 
   test.each(["$UPERB1", "Pa(ss)w0rd!x", "a,b;c&d", "<3kittens", "`Zq7x", "p@ss:w/rd"])(

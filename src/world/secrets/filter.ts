@@ -2,7 +2,7 @@
 import { base64Url } from "../../core/base/base64.ts"
 import { fileBytesOf } from "../../core/base/binary-text.ts"
 import { credentialsIn, type Span } from "./credentials.ts"
-import { base64Run, encoded, isBase64, mapTexts, textsIn } from "./encoded-texts.ts"
+import { base64Run, decoded, encoded, isBase64, mapTexts, textsIn } from "./encoded-texts.ts"
 import { plainForm, SearchableText } from "./occurrences.ts"
 import { privateValuesIn, type PrivateValue } from "./private-values.ts"
 
@@ -83,11 +83,10 @@ export class SecretFilter {
 
   #occurrences(text: string): readonly Replacement[] {
     const searchable = new SearchableText(text)
-    const words = this.#entries.filter(({ isWord }) => isWord)
     const anywhere = this.#entries
       .filter(({ isWord }) => !isWord)
       .flatMap((entry) => searchable.spansOf(entry).map((span) => ({ ...span, text: entry.placeholder })))
-    return [...anywhere, ...(words.length > 0 ? wordsAsPasswords(text, words) : [])]
+    return [...anywhere, ...asPasswords(text, this.#entries)]
   }
 
   /** Base64 that `mapTexts` does not recognize, because it has no padding or is joined to other characters. */
@@ -123,17 +122,24 @@ function placeholderFor(value: string, number: number): string {
   return `hidden${String(number).padStart(isBase64(value.replaceAll(/\s/g, "")) ? 2 : 1, "0")}`
 }
 
-function wordsAsPasswords(text: string, words: readonly Entry[]): readonly Replacement[] {
+/** Here even a common word is private, and a value need not stand alone, as after `mysql -p`. */
+function asPasswords(text: string, entries: readonly Entry[]): readonly Replacement[] {
   // The decoded `auth` of registry credentials.
   const login = /^[\w.@-]+:(\S+)$/.exec(text)?.[1]
   const logins = login === undefined ? [] : [{ value: login, start: text.length - login.length, end: text.length }]
-  return [...credentialsIn(text), ...logins].flatMap(({ value: written, start, end }) =>
-    words.flatMap(({ value, plain, placeholder }) => {
-      if (plainForm(written) === plain) return { start, end, text: placeholder }
-      const ending = ["", "\n"].find((each) => written === encoded(value + each))
-      return ending === undefined ? [] : { start, end, text: encoded(placeholder + ending) }
-    }),
-  )
+  return [...credentialsIn(text), ...logins].flatMap(({ value, start, end }) => {
+    const entryOf = (written: string): Entry | undefined => {
+      const form = plainForm(written)
+      return entries.find(({ plain }) => plain === form)
+    }
+    const entry = entryOf(value)
+    if (entry) return { start, end, text: entry.placeholder }
+    const plain = isBase64(value) ? decoded(value) : ""
+    const encodedEntry = entryOf(plain)
+    return encodedEntry
+      ? { start, end, text: encoded(encodedEntry.placeholder + (plain.endsWith("\n") ? "\n" : "")) }
+      : []
+  })
 }
 
 function spansOfLiteral(text: string, literal: string): readonly Span[] {

@@ -133,7 +133,7 @@ function ownValuesOf(
     const has = (text: SearchableText): boolean => text.spansOf(value).length > 0
     if (authors.some(has)) return false
     if (value.isWord) return true
-    const first = inputs.find(({ texts }) => texts.some(has))
+    const first = inputs.find(({ texts }) => texts.some((text) => has(text) || text.plain.includes(value.plain)))
     return first !== undefined && !shown.some(({ after, text }) => after < first.at && text.includes(value.value))
   }
 }

@@ -29,7 +29,7 @@ const characterOf = (hex: string): string => String.fromCharCode(Number.parseInt
 const isWordCharacter = (character: string | undefined): boolean => /[\p{L}\d]/u.test(character ?? "")
 
 /** A word, a number or a short value may be part of a longer word by chance. */
-const mustStandAlone = (value: string): boolean => value.length < 8 || /^([a-z]{1,14}|\d+)$/i.test(value)
+const mustStandAlone = (value: string): boolean => value.length < 6 || /^([a-z]{1,14}|\d+)$/i.test(value)
 
 function indexesOf(text: string, value: string): readonly number[] {
   const indexes: number[] = []

@@ -1,7 +1,7 @@
 // Decides which values of some texts are private.
 import { valueAt } from "../../core/base/json-path.ts"
 import { isObject, parseJson, type Json, type JsonObject } from "../../core/base/json.ts"
-import { credentialsIn, isCredentialName, isKeyword, isReference } from "./credentials.ts"
+import { credentialsIn, encodingCommand, isCredentialName, isKeyword, isReference } from "./credentials.ts"
 import { base64Run, decoded, isBase64, isReadable, textsIn } from "./encoded-texts.ts"
 import { plainForm } from "./occurrences.ts"
 import { Vocabulary } from "./vocabulary.ts"
@@ -57,7 +57,7 @@ export function privateValuesIn(
     }
   }
   for (const { name, value } of plainTexts.flatMap(credentialsIn))
-    if (!encodedValues.has(value)) add({ value, isPassword: true }, name)
+    if (!encodedValues.has(value)) add({ value, isPassword: name !== encodingCommand }, name)
   return [...found.values()]
 }
 

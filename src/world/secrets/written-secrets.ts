@@ -1,11 +1,11 @@
 // Reads the Secrets that a text defines, also where the text is not valid YAML.
 import { splitWords } from "../../commands/kubectl/words.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
-import { nameOf, textAt } from "../../core/base/json-path.ts"
+import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import { isObject, parseJson, type Json, type JsonObject } from "../../core/base/json.ts"
 import { splitDocuments } from "../../core/base/yaml-split.ts"
 
-const mentionsSecret = /kind\\*["']?: *\\*["']?Secret|SecretList/
+const mentionsSecret = /kind\\*["']?: *\\*["']?[Ss]ecret|SecretList/
 const hereDocument = /<<-? *["'\\]?([\w-]+)\b.*\n([^]*?)^\t*\1$/gm
 
 export function secretsWrittenIn(text: string): readonly JsonObject[] {
@@ -22,7 +22,7 @@ export function secretsWrittenIn(text: string): readonly JsonObject[] {
   return [...ofScripts, ...ofDocuments, ...secretsInCommands(text)]
 }
 
-const createSecret = /\bcreate +secret +generic +([\w.-]*)((?:\\\n|.)*)/g
+const createSecret = /\bcreate +secret +(?:generic +)?([\w.-]*)((?:\\\n|.)*)/g
 const patchSecret = /\bpatch +secrets?[ /]+([\w.-]+).{0,200}? (?:-p|--patch)[= ]*('[^']*'|"(?:\\.|[^"\\])*")/g
 
 /** Also those of a command that has failed, and so made no Secret. */
@@ -32,10 +32,12 @@ function secretsInCommands(text: string): readonly JsonObject[] {
     return isObject(patch) ? [{ ...patch, metadata: { name } }] : []
   })
   const created = [...text.matchAll(createSecret)].flatMap(([, name = "", rest = ""]) =>
-    [...rest.matchAll(/--from-literal[= ]+((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s;|&])+)/g)].map(([, word = ""]) => {
-      const [key = "", ...value] = (splitWords(word)?.[0] ?? word).split("=")
-      return { metadata: { name }, stringData: { [key]: value.join("=") } }
-    }),
+    [...rest.matchAll(/--from-lit\w*[= ]+((?:'[^']*'|"(?:\\.|[^"\\])*"|\$\([^)]*\)|\\.|[^\s;|&])+)/g)].map(
+      ([, word = ""]) => {
+        const [key = "", ...value] = (splitWords(word)?.join(" ") ?? word).split("=")
+        return { metadata: { name }, stringData: { [key]: value.join("=") } }
+      },
+    ),
   )
   return [...patches, ...created]
 }
@@ -45,14 +47,20 @@ function secretsUnder(value: Json | undefined): readonly JsonObject[] {
   if (typeof value === "string") return secretsWrittenIn(value)
   if (Array.isArray(value)) return (value as readonly Json[]).flatMap(secretsUnder)
   if (!isObject(value)) return []
-  const { items } = value
-  const own = { Secret: [value], SecretList: Array.isArray(items) ? (items as readonly Json[]).filter(isObject) : [] }
-  const kind = textAt(value, "kind")
-  return [
-    ...(kind === "Secret" || kind === "SecretList" ? own[kind] : []),
-    ...Object.values(value).flatMap(secretsUnder),
-  ]
+  const kind = textAt(value, "kind").toLowerCase()
+  const own = kind === "secret" ? [value] : kind === "secretlist" ? listAt(value, "items") : []
+  return [...own.flatMap(withMisplacedData), ...Object.values(value).flatMap(secretsUnder)]
 }
+
+/** A manifest that is shared to ask for help may have its values under `stringdata`, or under `spec`. */
+const withMisplacedData = (secret: JsonObject): readonly JsonObject[] =>
+  [secret, secret["spec"]]
+    .flatMap((part) => Object.entries(isObject(part) ? part : {}))
+    .filter(([field]) => /^(string)?data$/i.test(field))
+    .map(([field, values]) => ({
+      metadata: { name: nameOf(secret) },
+      [field.toLowerCase() === "data" ? "data" : "stringData"]: values ?? null,
+    }))
 
 /** The rest of the line, and the lines below it that are indented further. */
 const dataSection = /^( *).*?\b(stringData|data)["']?:(.*(?:\n(?:\1[ \t].*|\r?$))*)/gm

@@ -113,7 +113,7 @@ function Cluster({ kept, isHere, deleted }: ClusterProps): ReactNode {
   const [isConfirming, setConfirming] = useState(false)
   const press = (event: Event): void => {
     event.preventDefault()
-    // The recording of a lesson or a run is what earns its points, and Undo lasts only as long as the page.
+    // The recording of a lesson or a run is what earns its points, and Undo lasts only as long as the tab.
     const mustAsk = !deleted && !isConfirming && !isSandboxCluster(kept)
     setConfirming(mustAsk)
     if (!mustAsk) void (deleted ? restoreCluster(deleted) : deleteRestorably(id))

@@ -1,6 +1,7 @@
-// The clusters that the user has deleted in this page. They are kept in memory only, so deleting frees storage at once.
+// The clusters that the user has deleted in this tab. Its storage has a quota of its own, so deleting still frees space.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
+import { tabStorage } from "../../platform/storage.ts"
 import { clusterStore, deleteCluster, refreshClusters } from "./cluster-list.ts"
 import type { Originals, SavedCluster } from "./cluster-store.ts"
 import { resumed } from "./last-position.ts"
@@ -11,7 +12,20 @@ export interface DeletedCluster {
   readonly originals: Originals
 }
 
-const deletedClusters = createStore<readonly DeletedCluster[]>()(() => [])
+const storageKey = "deleted-clusters"
+/** The tab's storage also holds its terminal's output. A cluster that does not fit lasts only as long as the page. */
+const storedCharactersMax = 2_000_000
+
+const deletedClusters = createStore<readonly DeletedCluster[]>()(() => {
+  const stored = tabStorage.getJson(storageKey)
+  return Array.isArray(stored) ? (stored as DeletedCluster[]) : []
+})
+
+deletedClusters.subscribe((all) => {
+  let room = storedCharactersMax
+  const newest = all.toReversed().filter((each) => (room -= JSON.stringify(each).length) >= 0)
+  tabStorage.setItem(storageKey, JSON.stringify(newest.toReversed()))
+})
 
 export const useDeletedClusters = (): readonly DeletedCluster[] => useStore(deletedClusters)
 
