@@ -132,7 +132,7 @@ describe("a finding", () => {
       sentences: ["hunter2", words("a", { pod: name, container: "hunter2", message: "hunter2", other: `my-${name}` })],
       evidence: {
         cards: [{ kind: "Pod", name }],
-        rows: [alone(fact("a", "hunter2")), alone(fact("image", "hunter2"))],
+        rows: [alone(fact("a", "hunter2")), alone(fact("image", words("a", { command: "hunter2" })))],
         command: `kubectl logs ${name}`,
       },
     }
@@ -143,7 +143,7 @@ describe("a finding", () => {
       ],
       evidence: {
         cards: [{ name: "web-…" }],
-        rows: [{ left: { value: "[hidden]" } }, { left: { value: "[hidden]" } }],
+        rows: [{ left: { value: "[hidden]" } }, { left: { value: { about: { command: "[hidden]" } } } }],
         command: "kubectl logs -l app=web",
       },
     })

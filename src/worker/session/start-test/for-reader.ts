@@ -32,8 +32,8 @@ export function forReader(track: Track, { objects, lineAt, hideSecrets }: Reader
   const sentenceOf = (sentence: Words): Words =>
     typeof sentence === "string" ? hideSecrets(sentence) : { ...sentence, about: mapStrings(sentence.about, general) }
   const factOf = ({ label, value }: Fact): Fact => ({
-    label: typeof label === "string" ? hideSecrets(label) : label,
-    value: typeof value === "string" ? general(value) : value,
+    label: sentenceOf(label),
+    value: typeof value === "string" ? general(value) : sentenceOf(value),
   })
   const evidenceOf = ({ cards: [left, right], rows, field, command }: Evidence): Evidence => {
     const first = { ...left, name: general(left.name) }
