@@ -38,9 +38,9 @@ function watchEngine(): void {
       watched.ends[data.branch] = data.end
       watched.run = data.scenarioRun ?? watched.run
     }
-    // These hold the scenario's script, which the page has had from the start.
+    // These hold the scenario's script, which the page has had from the start. So does the file of Share.
     if (!/^(saved|result|snapshot|scenario\/|lesson\/)/.test(data.type))
-      watched.sent += JSON.stringify({ ...data, files: undefined })
+      watched.sent += JSON.stringify({ ...data, files: undefined, file: undefined })
   }
   globalThis.Worker = class extends Worker {
     override postMessage(message: WorkerRequest, transfer?: unknown): void {
