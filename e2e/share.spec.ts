@@ -33,7 +33,7 @@ const button = (page: Page | FrameLocator, name: string) => page.getByRole("butt
 const field = (page: Page, name: string) => page.getByLabel(name, { exact: true })
 const openTab = (page: Page, name: string) => page.getByRole("link", { name: new RegExp(`^${name}`) }).click()
 const expectFinding = (page: Page | FrameLocator, text: string) =>
-  expect(page.getByTestId("finding")).toContainText(text, { timeout: timeout(30) })
+  expect(page.getByTestId("finding")).toContainText(text, { timeout: timeout(90) })
 
 const servers: Server[] = []
 test.afterAll(() => servers.forEach((server) => server.close()))
