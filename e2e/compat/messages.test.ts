@@ -10,7 +10,7 @@ test.each(readArchive("messages"))("a translation of every string of $release st
   onTestFinished(() => rmSync(directory, { recursive: true }))
   writeFileSync(join(directory, "messages.de.yaml"), JSON.stringify({ interface: content }, null, 1))
   const [read] = readSiteMessages({ courses: [], drills: [] }, directory)
-  const instruction = "Translations quote these keys and their placeholders. Keep both, and give a new text a new key"
+  const instruction = "Translations quote the placeholders. Give a text with other placeholders a new key"
   expect(read?.problems, instruction).toEqual([])
   expect(read?.messages.interface["app>menu"]).toBe(content["app>menu"])
 })

@@ -116,7 +116,7 @@ function checkCourse(index: JsonObject, files: Files = {}): void {
   })
   const course = readCourse(folder)
   expect(courseProblems(course, folder)).toEqual([])
-  expect(course.messageFiles?.flatMap(({ problems }) => problems)).toEqual([])
+  expect(course.messageFiles?.flatMap(({ problems, warnings }) => [...problems, ...warnings])).toEqual([])
 }
 
 export const sampleCause = readText("lessons/practice/incidents/causes/routing/traffic-policy-local.yaml")

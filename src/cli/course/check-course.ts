@@ -32,7 +32,8 @@ export function checkCourse(course: Library, directory: string, options: Options
   })
   for (const warning of warningsBesideLessons(course, directory)) console.error(warning)
   const translations = course.messageFiles ?? []
-  for (const { summary, problems } of translations) {
+  for (const { summary, problems, warnings } of translations) {
+    for (const warning of warnings) console.error(`warning: ${warning}`)
     console.log(summary)
     for (const problem of problems) console.log(`  ✗ ${problem}`)
   }

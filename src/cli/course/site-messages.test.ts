@@ -1,8 +1,9 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs"
 import { tmpdir } from "node:os"
 import { join } from "node:path"
-import { afterAll, expect, it } from "vitest"
+import { afterAll, expect, it, onTestFinished, vi } from "vitest"
 import { readLibrary } from "../../teaching/lessons/read/library.ts"
+import { checkCourse } from "./check-course.ts"
 import { readSiteMessages, writeMessagesTemplate } from "./site-messages.ts"
 import type { MessagesRead } from "../../teaching/lessons/contract.ts"
 
@@ -27,7 +28,6 @@ it("adds the missing keys, with the language's plural forms, and keeps what is t
 })
 
 it.each([
-  ["app>menuu: a", "Did you mean app>menu?"],
   ["lesson>next: Dalej", "lacks the placeholder {{title}}"],
   ["lesson>next: Dalej {{tytuł}}", "{{tytuł}} is not a placeholder"],
   ["lesson>next: {{title}}", "must be text in quotes"],
@@ -36,6 +36,19 @@ it.each([
   expect(found?.problems[0]).toContain(`${path}:2: `)
   expect(found?.problems[0]).toContain(problem)
   expect(found?.messages.interface).toEqual({})
+})
+
+it.each([
+  ["app>menuu", "Did you mean app>menu?"],
+  ["age>heartbeat", "You can delete it"],
+])("warns once about the unknown key %s, keeps the other texts, and passes the check", (key, advice) => {
+  const found = read(`interface:\n  ${key}: Puls\n  app>language: Język`)
+  expect(found?.messages.interface).toEqual({ "app>language": "Język" })
+  const [errors, log] = [vi.spyOn(console, "error").mockReturnValue(), vi.spyOn(console, "log").mockReturnValue()]
+  onTestFinished(() => [errors, log].forEach((spy) => spy.mockRestore()))
+  const library = { ...readLibrary({}), messageFiles: readSiteMessages(course, directory) }
+  expect(checkCourse(library, directory, { students: [], seeds: 1, only: undefined })).toBe(0)
+  expect(errors.mock.calls).toEqual([[`warning: ${path}:2: ${key}: unknown key, so its text is not used. ${advice}`]])
 })
 
 it("does not let a translation stand in for a variant that says something else", () => {

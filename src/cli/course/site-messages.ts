@@ -4,8 +4,7 @@ import { join } from "node:path"
 import { isMap, isScalar, LineCounter, Pair, parseDocument, Scalar, YAMLMap, type Document } from "yaml"
 import { readAuthorFile } from "../author-files.ts"
 import { canonicalTag, languageTag } from "../../core/base/language.ts"
-import { nearest } from "../../core/base/spelling.ts"
-import { retiredKeys } from "../../messages/retired.ts"
+import { isNear, nearest } from "../../core/base/spelling.ts"
 import { placeholderProblem, translatableMessages, withVariants } from "../../messages/translatable.ts"
 import { messagesFile } from "../../teaching/lessons/content.ts"
 import type { Catalog, MessagesRead } from "../../teaching/lessons/contract.ts"
@@ -53,9 +52,10 @@ function readMessages(course: Catalog, path: string, language: string): Messages
   const originals = originalsOf(course, language)
   const texts: Record<Section, Record<string, string>> = { course: {}, interface: {} }
   const problems: string[] = []
-  const report = (key: unknown, message: string): void => {
+  const warnings: string[] = []
+  const report = (key: unknown, message: string, list = problems): void => {
     const { line } = lines.linePos(isScalar(key) ? (key.range?.[0] ?? 0) : 0)
-    problems.push(`${path}:${line}: ${String(key)}: ${message}`)
+    list.push(`${path}:${line}: ${String(key)}: ${message}`)
   }
   const textIn = (node: unknown): string | undefined => (isScalar(node) ? String(node.source ?? "") : undefined)
   for (const { key: name, value: entries } of isMap(contents) ? contents.items : []) {
@@ -64,8 +64,13 @@ function readMessages(course: Catalog, path: string, language: string): Messages
     else if (isMap(entries))
       for (const { key, value } of entries.items) {
         const text = textIn(value)
-        if (text?.trim() === "" || retiredKeys.has(String(key))) continue
-        const problem = problemOf(originals[section], String(key), text)
+        if (text?.trim() === "") continue
+        const original = originals[section].get(String(key))
+        if (original === undefined) {
+          report(key, unknownKeyWarning(String(key), originals[section]), warnings)
+          continue
+        }
+        const problem = text === undefined ? "must be text in quotes" : placeholderProblem(String(key), original, text)
         if (problem === undefined) texts[section][String(key)] = text ?? ""
         else report(key, problem)
       }
@@ -74,16 +79,15 @@ function readMessages(course: Catalog, path: string, language: string): Messages
   return {
     messages: { language, course: texts.course, interface: withVariants(texts.interface, originals.interface) },
     problems,
+    warnings,
     summary: `${path}: ${Object.keys(texts.interface).length} of ${originals.interface.size} strings of the interface are translated`,
   }
 }
 
-function problemOf(originals: ReadonlyMap<string, string>, key: string, text: string | undefined): string | undefined {
-  const original = originals.get(key)
-  if (original !== undefined)
-    return text === undefined ? "must be text in quotes" : placeholderProblem(key, original, text)
-  const meant = nearest(key, [...originals.keys()])
-  return `there is no such text${meant === undefined ? "" : `. Did you mean ${meant}?`}`
+function unknownKeyWarning(key: string, originals: ReadonlyMap<string, string>): string {
+  const similar = originals.keys().filter((known) => isNear(key, known))
+  const meant = nearest(key, similar)
+  return `unknown key, so its text is not used. ${meant === undefined ? "You can delete it" : `Did you mean ${meant}?`}`
 }
 
 /** Creates the file for a language, or adds the keys that it lacks. Returns a line for the user. */

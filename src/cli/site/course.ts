@@ -90,7 +90,9 @@ export function courseWarnings(course: Library, directory: string): readonly str
         .flatMap((find) => find(course.bundles[folder] ?? {}))
         .map((warning) => lessonProblemText(join(directory, folder), warning)),
     )
-  const ofMessages = (course.messageFiles ?? []).flatMap(({ problems }) => problems.map((line) => `warning: ${line}`))
+  const ofMessages = (course.messageFiles ?? []).flatMap(({ problems, warnings }) =>
+    [...problems, ...warnings].map((line) => `warning: ${line}`),
+  )
   return [...ofLessons, ...ofMessages, ...warningsBesideLessons(course, directory)]
 }
 

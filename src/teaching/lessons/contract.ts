@@ -501,6 +501,8 @@ export interface MessagesRead {
   /** Without the entries that have problems, so that their original is shown. */
   readonly messages: SiteMessages
   readonly problems: readonly string[]
+  /** One for each unknown key, which may be misspelled or from an earlier release. They fail no check. */
+  readonly warnings: readonly string[]
   readonly summary: string
 }
 
