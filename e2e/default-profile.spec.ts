@@ -20,7 +20,7 @@ Can namespaces be nested?
 - b: No
 :::
 :::check{goal="never"}
-This cluster has {{ exists('ClusterRole', 'view') ? 'the roles of RBAC' : 'no roles' }}.
+This cluster has {{ exists('StorageClass', 'standard') ? 'the storage of the cloud' : 'no storage' }}.
 :::
 :::explain{for="guess"}
 They are flat.
@@ -49,8 +49,8 @@ async function changeDatabase(page: Page, name: string, change: "asOldImports" |
   )
 }
 
-async function expectTaskWith(page: Page, roles: string): Promise<void> {
-  await expect(page.getByTestId("lesson-pane")).toContainText(`This cluster has ${roles}.`)
+async function expectTaskWith(page: Page, storage: string): Promise<void> {
+  await expect(page.getByTestId("lesson-pane")).toContainText(`This cluster has ${storage}.`)
 }
 
 async function answer(page: Page): Promise<void> {
@@ -71,7 +71,7 @@ test("a lesson that names no profile gets the latest, also from storage @slow", 
   await expect(page.getByTestId("lesson-pane")).toContainText("Can namespaces be nested?")
   await page.goto("/?lesson=unnamed")
   await answer(page)
-  await expectTaskWith(page, "the roles of RBAC")
+  await expectTaskWith(page, "the storage of the cloud")
 })
 
 test("an earlier import keeps the first profile, and so does its learner after a new import @slow", async ({
@@ -83,11 +83,11 @@ test("an earlier import keeps the first profile, and so does its learner after a
   await page.evaluate(() => localStorage.removeItem("orrery.progress.v2"))
   await page.goto("/?lesson=unnamed")
   await answer(page)
-  await expectTaskWith(page, "no roles")
+  await expectTaskWith(page, "no storage")
 
   // Without the saved cluster, the lesson has to continue in a new one.
   await changeDatabase(page, "orrery", "clear")
   await page.goto(fromUrl)
   await expect(page.getByTestId("keep-notice")).toContainText("you continue in a new one")
-  await expectTaskWith(page, "no roles")
+  await expectTaskWith(page, "no storage")
 })

@@ -53,6 +53,19 @@ async function expectReleasedNames(): Promise<void> {
 
 test("generated names are fixed in profile 1 @slow", expectReleasedNames)
 
+// The engine of the first release generated these. Each control plane node becomes the leader in one of the cases.
+test.each([
+  [1, "5mf8q q2k4g s56sv"],
+  [4, "58vhf 6jg44 vvqcb"],
+  [5, "gc2s9 rblcq sn67n"],
+  [6, "24znk lx7tb m4wf2"],
+])("generated names are fixed in profile 1 with three control planes and seed %i @slow", async (seed, suffixes) => {
+  const inputs = [{ at: seconds(20), number: 1, ...line("kubectl create deployment web --image=nginx --replicas=3") }]
+  const recording = { version: 2, engine: "", seed, epochMicros: 0, topology: { controlPlanes: 3 }, inputs }
+  const page = await open({ type: "saved", saved: { recording, now: seconds(22) } })
+  expect(await podNames(page)).toEqual(suffixes.split(" ").map((suffix) => `web-bhlg62przp-${suffix}`))
+})
+
 test("generated names are fixed in profile 2 @slow", () => {
   expect(names).toEqual(["web-dtw4pnhjc6-868vl", "web-dtw4pnhjc6-9jclz", "web-dtw4pnhjc6-gs9fc"])
 })

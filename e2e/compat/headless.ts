@@ -1,5 +1,6 @@
 import { expect } from "vitest"
 import { FakePage } from "../../src/worker/fixtures/page.ts"
+import type { PodView } from "../../src/worker/protocol/protocol.ts"
 import type { Source } from "../../src/worker/protocol/time.ts"
 import { fixture } from "./fixtures.ts"
 
@@ -14,6 +15,12 @@ export async function open(from: Source): Promise<FakePage> {
 
 /** Opens the link in a fixture. */
 export const openLink = (name: string): Promise<FakePage> => open({ type: "link", link: fixture(name) })
+
+/** The Pods that the page receives after opening. A frame's size is limited, so the objects arrive in several frames. */
+export async function shownPods(page: FakePage): Promise<readonly PodView[]> {
+  const { nodes, pods, resources } = await page.frame()
+  return nodes.length + pods.length + resources.length === 0 ? [] : [...pods, ...(await shownPods(page))]
+}
 
 /** The value of a CEL expression at the moment shown. */
 export async function evaluate(page: FakePage, expression: string): Promise<unknown> {

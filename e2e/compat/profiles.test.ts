@@ -17,10 +17,21 @@ const instruction = [
   "See docs/reference/compatibility.md#adding-a-profile-or-an-edition",
 ].join(" ")
 
-test.each(released.map(({ cluster, data }) => [JSON.stringify(cluster), cluster, data] as const))(
+const cases = released.map(({ cluster, data }) => [JSON.stringify(cluster), cluster, data] as const)
+
+test.each(cases.filter(([, { profile }]) => profile !== 1))(
   "the initial data of %s is as it was released",
   (_, cluster, data) => {
     expect(initialData(cluster), instruction).toEqual(data)
+  },
+)
+
+// Profile 1 now has the nodes of profile 2. Its recordings address hosts and their processes by position, and read the examples.
+test.each(cases.filter(([, { profile }]) => profile === 1))(
+  "%s keeps its hosts, the processes that take inputs, and the examples",
+  (_, cluster, data) => {
+    const kept = Object.entries(data).filter(([name]) => /^(hosts|laptop|users|laptop file .*\.yaml)$/.test(name))
+    expect(initialData(cluster), instruction).toMatchObject(Object.fromEntries(kept))
   },
 )
 

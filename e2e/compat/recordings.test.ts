@@ -2,13 +2,14 @@ import { expect, test } from "vitest"
 import { seconds } from "../../src/core/base/time.ts"
 import type { FakePage } from "../../src/worker/fixtures/page.ts"
 import { browserStorage, fixture } from "./fixtures.ts"
-import { evaluate, open, openLink } from "./headless.ts"
+import { evaluate, open, openLink, shownPods } from "./headless.ts"
 
 const wholeSeconds = (micros: number): number => Math.floor(micros / 1e6)
 
 test("link-delete-pod: commands still find their Pods by generated name", async () => {
   const page = await openLink("link-delete-pod.txt")
-  const { now, pods } = await page.frame()
+  const pods = await shownPods(page)
+  const { now } = await page.frame()
   const web = pods.filter(({ labels }) => labels["app"] === "web").toSorted((a, b) => a.node.localeCompare(b.node))
   expect(wholeSeconds(now)).toBe(81)
   expect(web.map(({ node, status, labels }) => [node, status, labels["keep"]])).toEqual([

@@ -35,11 +35,9 @@ export function connect(
   const { context, env } = here
   const configured = readSettings(here)
   if (!configured.ok) return configured
-  // A node of profile 1 has containerd, and no configuration files.
-  const fallback = context.firstRelease ? containerdDefault : ""
   const namedFor = (each: Service): string =>
     flags.text(`${each}-endpoint`) || env[variables[each]] || textAt(configured.value, `${each}-endpoint`)
-  const named = namedFor(service) || namedFor("runtime") || fallback
+  const named = namedFor(service) || namedFor("runtime")
   const endpoint = named || (defaults.find((each) => !connectionError(context, each)) ?? containerdDefault)
   const runtime = runtimeAt(endpoint)
   const path = endpoint.replace(/^unix:\/\//, "")

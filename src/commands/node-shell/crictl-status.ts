@@ -22,9 +22,9 @@ const noNetwork = {
 }
 
 /** The conditions of a runtime that responds. */
-export function runtimeStatus({ disk, firstRelease }: Context): Json {
+export function runtimeStatus({ disk }: Context): Json {
   const ready = { message: "", reason: "", status: true }
-  const network = firstRelease || hasCniConfig(disk) ? ready : noNetwork
+  const network = hasCniConfig(disk) ? ready : noNetwork
   return {
     config: "not simulated",
     status: {

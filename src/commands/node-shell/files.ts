@@ -44,12 +44,8 @@ export function nodeFiles(context: Context, directory: string, { uid = 0 }: Cred
       ...nodeCgroupFiles(context, path),
     }),
   }
-  const files = context.firstRelease
-    ? fileSystem(view)
-    : metered(guarded(fileSystem(view), view, { user, terminationLog: "" }), context, {
-        container: "",
-        mounts: [],
-      })
+  const permitted = guarded(fileSystem(view), view, { user, terminationLog: "" })
+  const files = metered(permitted, context, { container: "", mounts: [] })
   const notifying = (path: string, problem: string | undefined): string | undefined => {
     if (problem === undefined) notifyKubelet(context, normalizePath(absolute(directory, path)))
     return problem

@@ -5,11 +5,11 @@ import { onNode, type NodeFacts } from "./operations.ts"
 
 const commandNotFound = 127
 
-/** A program that comes with a kubeadm installation. `absent` is the shell's error on a node of profile 1. */
+/** A program that comes with a kubeadm installation. `absent` is the shell's error on a machine without one. */
 export const nodeProgram = (
   name: string,
   run: (args: ProgramArgs, node: NodeFacts) => NetworkRun<number>,
-  absent = "not simulated on this machine: it needs a node of a cluster with profile 2 or later",
+  absent = "not simulated on this machine: it needs a node with a kubelet",
 ): CallProgram => ({
   *run(args) {
     const node = yield* onNode("facts")

@@ -50,7 +50,7 @@ declare module "../../core/sim/types.ts" {
 export interface NodeFacts {
   readonly name: string
   readonly address: string
-  /** False in clusters of profile 1 and on machines without a kubelet: they have neither kubeadm's files nor packages. */
+  /** False on machines without a kubelet: they have neither kubeadm's files nor packages. */
   readonly hasKubeadm: boolean
   readonly hasHaproxy: boolean
   readonly isWorkstation: boolean
@@ -68,7 +68,7 @@ const operations = {
   facts: (context: Context): NodeFacts => ({
     name: context.hostName,
     address: ownAddress(context),
-    hasKubeadm: !context.firstRelease && context.processes.some(({ name }) => name === "kubelet"),
+    hasKubeadm: context.processes.some(({ name }) => name === "kubelet"),
     hasHaproxy: hasHaproxy(context),
     isWorkstation: isWorkstation(context),
     packages: Object.fromEntries(

@@ -37,10 +37,10 @@ interface Listed {
 const notSimulated = (what: string): CommandResult =>
   done(1, "", `docker: ${what} is not simulated; use ps [-a] [-q], images [-q] or logs CONTAINER\n`)
 
-/** Whether a command belongs to a package that the node does not have. Profile 1 has containerd without a package. */
-export function isUninstalled(command: string, { disk, firstRelease }: Context): boolean {
+/** Whether a command belongs to a package that the node does not have. */
+export function isUninstalled(command: string, { disk }: Context): boolean {
   if (command === "docker") return !disk.read(runtimePackageKey("docker-ce"))
-  return command === "containerd" && !firstRelease && !disk.read(runtimePackageKey("containerd.io"))
+  return command === "containerd" && !disk.read(runtimePackageKey("containerd.io"))
 }
 
 /** Lists only Docker Engine's own containers and images, whichever runtime the kubelet uses. */

@@ -7,8 +7,6 @@ export interface FieldError {
   readonly field: string
   /** The message without the field: "Invalid value: 5: must be less than 4". */
   readonly body: string
-  /** Set if clusters of the first Orrery release (profile 1) accept the value, and so ignore this error. */
-  readonly strictOnly?: true
 }
 
 export type FieldErrorType =

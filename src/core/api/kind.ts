@@ -29,8 +29,6 @@ export interface Kind<T extends ApiObject = ApiObject> extends ResourceType {
   readonly what: string
   /** The required format of object names. */
   readonly nameFormat: NameFormat
-  /** The name format that clusters of the first Orrery release (profile 1) accept instead of `nameFormat`. */
-  readonly lenientNameFormat?: NameFormat
   /**
    * The top-level fields whose change increments metadata.generation. The entry "annotations" stands for
    * metadata.annotations. Empty if the generic rules do not maintain a generation for the kind.
@@ -168,8 +166,6 @@ export type Reader<T> = { read(object: T): string }["read"]
 export interface RequestContext {
   readonly subresource: string
   readonly now: Instant
-  /** Set in a cluster of the first Orrery release (profile 1), which accepts some objects that Kubernetes rejects. */
-  readonly lenient?: boolean
   /** The requesting user. Some objects record their creator. */
   readonly user?: { readonly name: string; readonly uid?: string; readonly groups: readonly string[] }
 }

@@ -4,7 +4,7 @@ import { isCloudDriver } from "./rules/csi.ts"
 import type { Kind } from "./kind.ts"
 import { controllerOf, type ApiObject } from "./meta.ts"
 import { ingressNotSimulated, ingressSettingsNotSimulated } from "./kinds/networking/ingress-not-simulated.ts"
-import { podNotEnforced, podNotSimulated, volumeSources, volumesOf } from "./kinds/core/pod/not-simulated.ts"
+import { podNotSimulated, volumeSources, volumesOf } from "./kinds/core/pod/not-simulated.ts"
 
 /** A field that is stored and served but has no effect. */
 export interface NotSimulated {
@@ -18,45 +18,20 @@ const wholeKind: readonly NotSimulated[] = Object.freeze([
   { path: "", why: "objects of this kind are stored but have no effect" },
 ])
 
-const noProvisioning = "there is no dynamic provisioning, so create PersistentVolumes manually"
-const localInstead = "each node uses its own local directory instead of network storage"
-
-/**
- * The storage fields that have no effect in clusters of the first Orrery release (profile 1, `firstRelease`), which
- * have no CSI driver.
- */
-const withoutCsi: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  StorageClass: { allowVolumeExpansion: noProvisioning, allowedTopologies: noProvisioning },
-  PersistentVolume: {
-    "spec.persistentVolumeReclaimPolicy=Delete": "the storage behind a released volume is not deleted",
-    "spec.csi": localInstead,
-    "spec.nfs": localInstead,
-  },
-}
-const kindsSinceProfile2: readonly string[] = ["CSIDriver", "VolumeAttachment"]
-
-const isSimulated = ({ kind, simulated }: Kind, firstRelease: boolean): boolean =>
-  simulated && !(firstRelease && kindsSinceProfile2.includes(kind))
-
 /**
  * The API server's warnings for a create, or for an update of `before`: one for each unsimulated field that the request
  * adds, because the field would otherwise seem to work. Objects that a controller manages are skipped, because the
  * warning was already given for their template. A stored kind that is not simulated at all gets a single warning, on
  * create.
  */
-export function notSimulatedWarnings(
-  kind: Kind,
-  object: ApiObject,
-  before: ApiObject | undefined,
-  firstRelease: boolean,
-): readonly string[] {
-  if (!isSimulated(kind, firstRelease))
+export function notSimulatedWarnings(kind: Kind, object: ApiObject, before: ApiObject | undefined): readonly string[] {
+  if (!kind.simulated)
     return before || !kind.verbs.includes("get")
       ? []
       : [`${kind.plural} are not simulated yet: they are stored but have no effect`]
   if (controllerOf(object)) return []
-  const fields = notSimulatedIn(kind, object, firstRelease)
-  const known = before && fields.length > 0 ? notSimulatedIn(kind, before, firstRelease).map(({ path }) => path) : []
+  const fields = notSimulatedIn(kind, object)
+  const known = before && fields.length > 0 ? notSimulatedIn(kind, before).map(({ path }) => path) : []
   return fields.filter(({ path }) => !known.includes(path)).map(({ path, why }) => `${path}: not simulated: ${why}`)
 }
 
@@ -64,23 +39,22 @@ export function notSimulatedWarnings(
  * The parts of an object that are not simulated: the whole object if its kind is not, and otherwise the non-empty
  * fields that are listed for its kind or its Pod spec. The object may be any value that decodes with its kind's schema.
  */
-export function notSimulatedIn(kind: Kind, object: ApiObject, firstRelease = false): readonly NotSimulated[] {
-  if (!isSimulated(kind, firstRelease)) return wholeKind
+export function notSimulatedIn(kind: Kind, object: ApiObject): readonly NotSimulated[] {
+  if (!kind.simulated) return wholeKind
   const fields: JsonObject = object
-  const listed = firstRelease ? { ...kind.notSimulated, ...withoutCsi[kind.kind] } : kind.notSimulated
-  const own = Object.entries(listed).flatMap(([path, why]) => found(fields, path, why))
+  const own = Object.entries(kind.notSimulated).flatMap(([path, why]) => found(fields, path, why))
   if (kind.kind === "Ingress" && !kind.defined) return [...own, ...ingressNotSimulated(object)]
   if (kind.kind === "ConfigMap" && !kind.defined) return [...own, ...ingressSettingsNotSimulated(object)]
-  if (kind.kind === "PersistentVolume" && !firstRelease) return [...own, ...foreignDriver(fields)]
+  if (kind.kind === "PersistentVolume") return [...own, ...foreignDriver(fields)]
   if (kind.podSpec === "") return own
   const spec = at(fields, kind.podSpec)
   if (!isObject(spec)) return own
-  const ofPod = Object.entries(firstRelease ? { ...podNotSimulated, ...podNotEnforced } : podNotSimulated)
+  const ofPod = Object.entries(podNotSimulated)
     // Do not report HTTPS probes in mirror Pods (those owned by a Node). All of kubeadm's static Pods have such probes,
     // and there they work.
     .filter(([path]) => !(controllerOf(object)?.kind === "Node" && path.endsWith("=HTTPS")))
     // A single container has nothing to share a Pod-level limit with.
-    .filter(([path]) => path !== "resources.limits" || firstRelease || hasSeveralContainers(spec))
+    .filter(([path]) => path !== "resources.limits" || hasSeveralContainers(spec))
     .flatMap(([path, why]) => found(spec, path, why))
   return [
     ...own,

@@ -17,7 +17,7 @@ export function prepareForCreate<T extends ApiObject>(kind: Kind<T>, draft: T, c
   if (kind.subresources.includes("status") && !kind.keepsStatusOnCreate) resetStatus(kind, draft)
   delete draft.metadata.generation
   if (kind.generationFrom.length) draft.metadata.generation = 1
-  if (!context.lenient) dropDisabledFields(kind, draft)
+  dropDisabledFields(kind, draft)
   kind.prepareForCreate(draft, context)
 }
 
@@ -34,7 +34,7 @@ function resetStatus<T extends ApiObject>(kind: Kind<T>, draft: ApiObject): void
  * kind's `generationFrom` fields changed.
  */
 export function prepareForUpdate<T extends ApiObject>(kind: Kind<T>, draft: T, old: T, context: RequestContext): void {
-  if (!context.lenient) dropDisabledFields(kind, draft)
+  dropDisabledFields(kind, draft)
   if (context.subresource === "status") keepAllBut(["status", "metadata", "apiVersion", "kind"], draft, old)
   else if (context.subresource === "" && kind.subresources.includes("status")) restoreField("status", draft, old)
   delete draft.metadata.generation
@@ -60,9 +60,7 @@ export function validateObject<T extends ApiObject>(
   old: T | undefined,
   context: RequestContext,
 ): FieldError[] {
-  const named = context.lenient && kind.lenientNameFormat ? { ...kind, nameFormat: kind.lenientNameFormat } : kind
-  const errors = [...validateMetadata(named, object, old), ...kind.validate(object, old, context)]
-  return context.lenient ? errors.filter(({ strictOnly }) => !strictOnly) : errors
+  return [...validateMetadata(kind, object, old), ...kind.validate(object, old, context)]
 }
 
 /** Copies one top-level field from the old object to `draft`, or deletes it if the old object has none. */

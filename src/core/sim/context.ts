@@ -128,10 +128,6 @@ export class ActorContext implements Context {
     return this.#kernel.fabric
   }
 
-  get firstRelease(): boolean {
-    return this.#kernel.setup.firstRelease ?? false
-  }
-
   get epochMicros(): number {
     return this.#kernel.setup.epochMicros
   }
@@ -269,7 +265,7 @@ export class ActorContext implements Context {
   drawFor(owner: string, purpose: string, below: number): number {
     const own = `${purpose}/${owner}`
     const { streams } = this.actor
-    const hasOwn = !this.firstRelease && (streams.size < streamsMax || streams.has(own))
+    const hasOwn = !this.#kernel.setup.sharedStreams && (streams.size < streamsMax || streams.has(own))
     return this.draw(hasOwn ? own : purpose, below)
   }
 

@@ -52,11 +52,10 @@ export interface Setup {
   readonly programs: Readonly<Record<string, Program>>
   readonly fabric: Fabric
   /**
-   * Turns off some enforcement, such as RBAC and limits, so that lessons written for Orrery's first release still work.
-   * Only the preset for that release's clusters (cluster profile 1) sets it. Do not add code that reads this flag: a
-   * correction to the simulator must apply to all clusters (see docs/reference/compatibility.md).
+   * Whether `Context.drawFor` uses one random stream for all owners. Generated names depend on this, and recorded
+   * commands quote them.
    */
-  readonly firstRelease?: boolean
+  readonly sharedStreams?: boolean
   /**
    * Called with each output of a program, to record in `outcomes` how an input such as a command ended. Checkpoints
    * keep the table, and no program can read it.

@@ -172,11 +172,6 @@ export interface Context {
   readonly epochMicros: number
   /** Whether components assert their invariants. The checks change no state, so a run is the same either way. */
   readonly strict: boolean
-  /**
-   * Whether this is a cluster of Orrery's first release, which enforces less (no RBAC, for example). See
-   * `Setup.firstRelease`.
-   */
-  readonly firstRelease: boolean
   /** The observer of packets, if there is one. Report to it through `machine/net/packet-tap.ts`. */
   readonly tap?: object | undefined
   /** Every machine that has ever existed, starting with host 1. */
@@ -205,7 +200,7 @@ export interface Context {
   draw(purpose: string, below: number): number
   /**
    * Like `draw`, but from a separate stream for `owner`, such as one object, so that draws for other owners do not
-   * affect it. Owners share a stream once the actor has too many streams, or if `firstRelease` is set.
+   * affect it. Owners share a stream once the actor has too many streams, or if `Setup.sharedStreams` is set.
    */
   drawFor(owner: string, purpose: string, below: number): number
   /** The second of a Git commit or tag whose command began at `at`. See `commit-times.ts`. */

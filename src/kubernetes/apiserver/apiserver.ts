@@ -112,7 +112,7 @@ export const apiServer: Program<ApiServerState> = createApiServer({ registry: bu
 function start(context: Context, config: Json): ApiServerState {
   const own = fabricOf(context).places[context.host - 1]?.address ?? ""
   const settings = Object.freeze({
-    ...readConfig(config, own, context.firstRelease),
+    ...readConfig(config, own),
     ...loadAdmissionConfiguration(context, config),
   })
   const identity = identityOf(context.hostName)
@@ -178,7 +178,7 @@ function onDelivery(
 function startBackgroundTasks(driver: ApiDriver, state: ApiServerState, context: Context): void {
   log(state, context, "I", `secure_serving.go:211] Serving securely on [::]:${state.config.securePort}`)
   checkDefaultCidr(state, context)
-  if (!state.config.firstRelease) reconcileBootstrapRoles(state, context)
+  reconcileBootstrapRoles(state, context)
   ensureSystemObjects(driver, state, context)
   nextIdentityStep(driver, state, context)
   armBookmarkTimer(state, context)

@@ -87,7 +87,7 @@ function userOfCertificate(pem: string): User | undefined {
 /** The user of a bearer token, or the error of the ServiceAccount authenticator. */
 function userOfToken({ config, caches }: ApiServerState, token: string, now: Instant): User | string {
   if (Object.hasOwn(config.tokens, token)) return config.tokens[token] as User
-  const bootstrapToken = !config.firstRelease && config.bootstrapTokens ? parseToken(token) : undefined
+  const bootstrapToken = config.bootstrapTokens ? parseToken(token) : undefined
   if (bootstrapToken) return userOfBootstrapToken(caches, bootstrapToken, now) ?? ""
   const account = readAccountToken(config, token, now)
   if (!account.ok) return account.error

@@ -6,12 +6,9 @@ import { decide, denial, type Decision } from "./access/authorizer.ts"
 import { recordStep, untilFresh, type RequestFlow } from "./server-calls.ts"
 import type { Exchange, ServedArgs } from "./exchange.ts"
 
-/**
- * The RBAC policy that an API server enforces. Undefined if it enforces none: with the AlwaysAllow authorizer, and in
- * clusters of the first Orrery release, which had no RBAC.
- */
+/** The RBAC policy that an API server enforces. Undefined with the AlwaysAllow authorizer. */
 export const enforcedPolicy = ({ config, access }: Pick<ServedArgs, "config" | "access">): Policy | undefined =>
-  !config.firstRelease && !config.authorizers.includes("AlwaysAllow") ? access.policy : undefined
+  config.authorizers.includes("AlwaysAllow") ? undefined : access.policy
 
 /** Pod subresources that run commands or open connections. Even a GET of one of them also needs the verb `create`. */
 const streams = ["exec", "attach", "portforward"]

@@ -38,11 +38,6 @@ export interface ApiServerConfig {
   readonly compactionMicros: Micros
   /** Whether the API server serves metrics.k8s.io itself. There is no separate metrics-server process to do so. */
   readonly metrics: boolean
-  /**
-   * Whether the cluster behaves as in the first Orrery release (`Setup.firstRelease`): no access control, lenient
-   * validation, and warnings about what is not enforced.
-   */
-  readonly firstRelease: boolean
   /** From `--admission-control-config-file`. */
   readonly podSecurity: PodSecurityConfiguration
   /** The Kubernetes version that the server reports. Its behaviour is always that of `simulatedRelease`. */
@@ -120,7 +115,6 @@ export const defaults: ApiServerConfig = Object.freeze({
   bookmarkMicros: minutes(1),
   compactionMicros: minutes(5),
   metrics: false,
-  firstRelease: false,
   podSecurity: deepFreeze(defaultConfiguration),
   release: simulatedRelease,
   eventTtlSeconds: 3_600,
@@ -138,8 +132,8 @@ export const etcdRetryDelay = seconds(1)
  * Reads the config that the server process was started with, and fills in defaults. `ownAddress` is the address of its
  * host.
  */
-export function readConfig(config: Json, ownAddress: string, firstRelease = false): ApiServerConfig {
-  const own = { ...defaults, firstRelease, advertiseAddress: `${ownAddress}:${securePort}` }
+export function readConfig(config: Json, ownAddress: string): ApiServerConfig {
+  const own = { ...defaults, advertiseAddress: `${ownAddress}:${securePort}` }
   const known = isObject(config) ? Object.entries(config).filter(([key]) => Object.hasOwn(defaults, key)) : []
   return Object.freeze({ ...own, ...Object.fromEntries(known) })
 }

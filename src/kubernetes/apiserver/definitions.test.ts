@@ -185,33 +185,24 @@ describe("a CustomResourceDefinition", () => {
     ).toMatchObject({ status: 200, headers: { warning: expect.stringContaining("6 is too much") as string } })
   })
 
-  it("is rejected if a rule could be too expensive; profile 1 stops the rule when it runs", () => {
-    const rule = { rule: "self.l.all(a, self.l.all(b, self.l.all(c, a + b + c != 'x')))" }
-    const expensive = {
-      versions: [
-        {
-          ...version,
-          schema: {
-            openAPIV3Schema: {
-              type: "object",
-              properties: {
-                spec: {
-                  type: "object",
-                  properties: { l: { type: "array", items: { type: "string" } } },
-                  "x-kubernetes-validations": [rule],
-                },
-              },
-            },
-          },
-        },
-      ],
-    }
-    expect(new ApiWorld().request("POST", definitions, definition(expensive))).toMatchObject({
+  /** The versions of a definition whose `spec.l` has that schema, with a rule that visits each pair of its items. */
+  function withRuleForPairs(list: JsonObject): JsonObject {
+    const rule = { rule: "self.l.all(a, self.l.all(b, a + b != -1))" }
+    const spec = { type: "object", properties: { l: list }, "x-kubernetes-validations": [rule] }
+    return { versions: [{ ...version, schema: { openAPIV3Schema: { type: "object", properties: { spec } } } }] }
+  }
+  const integers = { type: "array", items: { type: "integer" } }
+
+  it("is rejected if a rule could be too expensive", () => {
+    expect(new ApiWorld().request("POST", definitions, definition(withRuleForPairs(integers)))).toMatchObject({
       status: 422,
       body: { message: expect.stringContaining("estimated rule cost exceeds budget") as string },
     })
-    const world = defined(expensive, new ApiWorld({ config: { firstRelease: true } }))
-    expect(world.request("POST", widgets, widget("a", { l: Array.from({ length: 5_000 }, String) }))).toMatchObject({
+  })
+
+  it("stops a rule that runs out of its budget", () => {
+    const world = defined(withRuleForPairs({ ...integers, maxItems: 1_000 }))
+    expect(world.request("POST", widgets, widget("a", { l: Array.from({ length: 1_000 }, () => 1) }))).toMatchObject({
       status: 422,
       body: { message: expect.stringContaining("running out of cost budget") as string },
     })

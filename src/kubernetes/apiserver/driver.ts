@@ -29,7 +29,6 @@ import { completeRequest } from "./respond.ts"
 import { prefixOfKey, withDefined } from "./resources.ts"
 import type { ApiServerState } from "./state.ts"
 import { etcdFailure } from "./etcd-failure.ts"
-import { withoutAccessControl } from "./admission/index.ts"
 import { metricsText } from "./prometheus.ts"
 import { podRoomOf } from "./pod-limit.ts"
 import { selectedPlugins } from "./admission/selection.ts"
@@ -91,11 +90,7 @@ export function driverOf(server: Server, onLoopbackResponse: OnLoopbackResponse)
 
 /** The admission plugins and resources that apply to one request. */
 const serverFor = (server: Server, { definitions, config }: ServedArgs): Server => ({
-  admission: config.admission
-    ? selectedPlugins(config.admission)
-    : config.firstRelease
-      ? withoutAccessControl(server.admission)
-      : server.admission,
+  admission: config.admission ? selectedPlugins(config.admission) : server.admission,
   resources: withDefined(server.resources, definitions),
 })
 
@@ -130,7 +125,7 @@ function handleCall(
     case "until":
       return isFresh(state, call.revision) ? { now: null } : waitUntil(state, context, flow, call.revision)
     case "pod room":
-      return { now: podRoomOf(state.caches, context) }
+      return { now: podRoomOf(state.caches) }
     case "policy":
       return { now: state.access.policy }
     case "used on node":

@@ -67,7 +67,7 @@ export function* serveRequest(given: Server, served: ServedArgs): RequestFlow<Ha
   }
   const { info, request, config } = served
   const server = withMetrics(given, served)
-  if (!config.firstRelease && isUnavailable(served)) return text("service unavailable\n", 503)
+  if (isUnavailable(served)) return text("service unavailable\n", 503)
   if (!info.isResourceRequest) return yield* serveNonResource(server, served)
   const resource = server.resources.of(info)
   // As upstream, an unknown resource gets a NotFound Status in a built-in API group, and the plain "404 page not found"

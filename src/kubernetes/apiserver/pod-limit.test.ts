@@ -1,6 +1,6 @@
 import { expect, it } from "vitest"
 import { runCase } from "../../dev/testing/case-runner.ts"
-import { podRoomOf, whyTooManyPods } from "./pod-limit.ts"
+import { whyTooManyPods } from "./pod-limit.ts"
 
 it("warns immediately about more replicas than the cluster can hold", () => {
   const session = `
@@ -25,8 +25,4 @@ it("refuses Pods beyond the limit, except system Pods", () => {
   expect(refusal(2_059, "default")).toBeUndefined()
   expect(refusal(2_060, "default")).toMatchObject({ code: 403, message: expect.stringContaining("not simulated") })
   expect(refusal(2_060, "kube-system")).toBeUndefined()
-})
-
-it("has no limit in the released profile", () => {
-  expect(podRoomOf({}, { firstRelease: true } as never)).toBeNull()
 })

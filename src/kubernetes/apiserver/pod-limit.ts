@@ -1,7 +1,6 @@
 // Orrery's own limit on the number of Pods, which keeps the page responsive. Kubernetes has none like it.
 import type { ApiObject, Status } from "../../core/api/meta.ts"
 import { forbidden } from "../../core/api/status.ts"
-import type { Context } from "../../core/sim/types.ts"
 import type { RequestFlow } from "./server-calls.ts"
 import type { ResourceCache } from "./cache/cache.ts"
 import type { Exchange } from "./exchange.ts"
@@ -14,13 +13,8 @@ export interface PodRoom {
   readonly max: number
 }
 
-/** Null in cluster profile 1, which has no limit. */
-export function podRoomOf(
-  caches: Readonly<Record<string, ResourceCache | undefined>>,
-  { firstRelease }: Context,
-): PodRoom | null {
+export function podRoomOf(caches: Readonly<Record<string, ResourceCache | undefined>>): PodRoom {
   const sizeOf = (prefix: string): number => caches[prefix]?.objects.size ?? 0
-  if (firstRelease) return null
   return { count: sizeOf("/registry/pods/"), max: podsPerCluster + podsPerNode * sizeOf("/registry/nodes/") }
 }
 
@@ -30,8 +24,8 @@ const explanation = (max: number): string =>
 /** Rejects a Pod beyond the limit. Mirror Pods and other system Pods are always accepted. */
 export function* whyTooManyPods({ resource }: Exchange, { metadata }: ApiObject): RequestFlow<Status | undefined> {
   if (resource.kind.schema !== "v1/Pod" || metadata.namespace === "kube-system") return undefined
-  const room = (yield { type: "pod room" }) as PodRoom | null
-  return room && room.count >= room.max
+  const room = (yield { type: "pod room" }) as PodRoom
+  return room.count >= room.max
     ? forbidden(resource.name, metadata.generateName ?? metadata.name, explanation(room.max))
     : undefined
 }
@@ -43,6 +37,6 @@ export function* podLimitWarnings({ resource }: Exchange, { spec }: Workload): R
   const field = resource.kind.kind === "Job" ? "parallelism" : "replicas"
   const requested = spec?.[field]
   if (resource.kind.podSpec === "" || typeof requested !== "number" || requested <= podsPerCluster) return []
-  const room = (yield { type: "pod room" }) as PodRoom | null
-  return room && requested > room.max ? [`spec.${field}: ${explanation(room.max)}`] : []
+  const room = (yield { type: "pod room" }) as PodRoom
+  return requested > room.max ? [`spec.${field}: ${explanation(room.max)}`] : []
 }

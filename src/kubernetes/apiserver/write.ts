@@ -196,7 +196,7 @@ export function* changeOf(
   const attributes = attributesOf(exchange, "UPDATE", draft, current, now)
   const rejected = yield* admit(server.admission, "mutate", attributes)
   if (rejected) return rejected
-  const context = { subresource: info.subresource, now, lenient: exchange.config.firstRelease }
+  const context = { subresource: info.subresource, now }
   prepareForUpdate(kind, draft, current, context)
   const unallocated = yield* allocate(exchange, draft, current)
   if (unallocated) return unallocated
@@ -210,7 +210,7 @@ export function* changeOf(
     warnings.push(
       ...warningsOf(kind, draft, current),
       ...(yield* podLimitWarnings(exchange, draft)),
-      ...notSimulatedWarnings(kind, draft, current, exchange.config.firstRelease),
+      ...notSimulatedWarnings(kind, draft, current),
     )
   return isFinished(draft)
     ? { type: "remove", last: kind.view ? kind.view.toStored(draft) : draft }

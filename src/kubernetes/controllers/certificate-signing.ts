@@ -36,7 +36,6 @@ const serialBytes = 16
 export const certificateSigning: Controller = {
   name: "certificatesigningrequest-signing",
   account: "certificate-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

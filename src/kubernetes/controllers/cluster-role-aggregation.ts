@@ -13,7 +13,6 @@ const hasRulesOfOtherManager = ({ metadata }: Role): boolean =>
 export const clusterRoleAggregation: Controller = {
   name: "clusterrole-aggregation",
   account: "clusterrole-aggregation-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

@@ -30,7 +30,6 @@ export const serviceAccountToken: Controller = {
   account: "tokens-controller",
   // The other controllers' tokens depend on it, so it uses the controller manager's own credentials.
   user: { name: "system:kube-controller-manager", groups: ["system:authenticated"] },
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

@@ -125,7 +125,7 @@ function newKubelet(context: Context, config: KubeletConfig): KubeletState {
     pods: openPods(context, name, own),
     runtime: newRuntimeLink((context.now + context.draw("runtime grid", seconds(5))) as Micros),
     server: noServer(),
-    volumes: newVolumeManager(!context.firstRelease),
+    volumes: newVolumeManager(),
     pressures: Object.freeze({}),
     ...(bootstrap ? { bootstrap: Object.freeze(bootstrap) } : {}),
     thresholdsMetSince: Object.freeze({}),

@@ -24,7 +24,6 @@ const executables = ["/usr/bin/kubelet", "/bin/kubelet", "kubelet"]
 
 /** The kubelet's configuration from its unit and its files. Undefined if it cannot start; then it has exited. */
 export function startService(context: Context, machine: KubeletConfig): KubeletConfig | undefined {
-  if (context.firstRelease) return machine
   startKernel(context)
   noteError(context, undefined)
   const argv = commandLine(context, unit)
@@ -81,16 +80,12 @@ function startupOf(context: Context, argv: readonly string[]): Omit<Startup, "lo
 /** What a kubelet that started now would log about settings that are not simulated. */
 export function ignoredSettings(context: Context, machine: KubeletConfig): readonly string[] {
   const argv = commandLine(context, unit)
-  if (!argv.ok || context.firstRelease) return []
+  if (!argv.ok) return []
   return ignoredSettingsOf(startupOf(context, argv.value), (startup) => readKubeletConfig(startup, machine))
 }
 
 /** The kubelet's first CRI call has failed. */
-export function exitWithoutRuntime(context: Context, { runtimeEndpoint }: KubeletConfig): undefined {
-  if (runtimeEndpoint === undefined) {
-    context.exit(1)
-    return undefined
-  }
+export function exitWithoutRuntime(context: Context, { runtimeEndpoint = "" }: KubeletConfig): undefined {
   const cause = connectionError(context, runtimeEndpoint) ?? dialError(runtimeEndpoint.replace("unix://", ""))
   const error = `failed to run Kubelet: ${validationError(runtimeEndpoint, cause)}`
   log(context, "E", commandFailed(error))

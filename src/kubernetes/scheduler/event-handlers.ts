@@ -41,14 +41,10 @@ const watched: Readonly<Record<"pods" | "nodes" | "csinodes" | Source, Watched>>
   poddisruptionbudgets: { group: "policy", version: "v1", plural: "poddisruptionbudgets", namespaced: true },
 }
 
-/**
- * Informers for the resources that the scheduler reads, except those that the simulated API server lacks. Clusters that
- * keep the first Orrery release's behaviour (`firstRelease`) do not watch CSINodes.
- */
-export function newInformers(firstRelease: boolean): Readonly<Record<string, Informer>> {
-  const served = Object.entries(watched).filter(
-    ([name, { group, version, plural }]) =>
-      builtinRegistry.byResource(group, version, plural) && !(firstRelease && name === "csinodes"),
+/** Informers for the resources that the scheduler reads, except those that the simulated API server lacks. */
+export function newInformers(): Readonly<Record<string, Informer>> {
+  const served = Object.entries(watched).filter(([, { group, version, plural }]) =>
+    builtinRegistry.byResource(group, version, plural),
   )
   return Object.fromEntries(
     served.map(([name, what]) => [name, informer(name, what, { ...schedulerRequester, name: "shared-informers" })]),
@@ -60,8 +56,7 @@ export function takeSnapshot({ cluster, informers }: SchedulerState): Snapshot {
     const found = informers[source]
     return found ? objectsOf<ApiObject>(found) : []
   })
-  const csiNodes = informers["csinodes"]
-  return csiNodes ? { ...snapshot, csiNode: (name) => csiNodes.cache.get(name) } : { ...snapshot, firstRelease: true }
+  return { ...snapshot, csiNode: (name) => informers["csinodes"]?.cache.get(name) }
 }
 
 export const podOf = ({ informers }: SchedulerState, key: string): Pod | undefined =>
@@ -73,14 +68,14 @@ export function onChanges(state: SchedulerState, context: Context, name: string,
     context.onBehalf(cause, () => {
       if (name === "nodes") onNode(state, context, before as Node | undefined, object as Node | undefined)
       else if (name === "pods") onPod(state, context, before as Pod | undefined, object as Pod | undefined)
-      else if (isStorage(name, context) && object)
+      else if (isStorage(name) && object)
         requeueOnEvent(state, context, { on: "storage", action: before ? "update" : "add" })
     })
   }
 }
 
-const isStorage = (name: string, { firstRelease }: Context): boolean =>
-  name.startsWith("persistentvolume") || (!firstRelease && ["storageclasses", "csinodes"].includes(name))
+const isStorage = (name: string): boolean =>
+  name.startsWith("persistentvolume") || ["storageclasses", "csinodes"].includes(name)
 
 function onNode(state: SchedulerState, context: Context, before: Node | undefined, after: Node | undefined): void {
   if (after) setNode(state.cluster, after)

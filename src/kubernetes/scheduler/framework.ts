@@ -22,11 +22,6 @@ export interface Snapshot {
   nominatedOn(node: string): readonly PodInfo[]
   /** The cached objects of a resource other than Pods and Nodes. */
   list(source: Source): readonly ApiObject[]
-  /**
-   * Set in clusters that keep the first Orrery release's behaviour (`Setup.firstRelease`). They have no CSI storage and
-   * no CSINode objects.
-   */
-  readonly firstRelease?: boolean
   csiNode?(name: string): ApiObject | undefined
 }
 

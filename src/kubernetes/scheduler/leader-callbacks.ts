@@ -43,9 +43,9 @@ export const leaderCallbacks: LeaderCallbacks<SchedulerState> = {
   },
 }
 
-const newScheduling = ({ hostName, firstRelease }: Context): Scheduling => ({
+const newScheduling = ({ hostName }: Context): Scheduling => ({
   series: seriesRecorder("default-scheduler", `default-scheduler-${hostName}`, schedulerRequester),
-  informers: newInformers(firstRelease),
+  informers: newInformers(),
   cluster: emptyCluster(),
   queue: emptyQueue(),
   decisions: noDecisions(),

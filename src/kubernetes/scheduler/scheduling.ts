@@ -191,7 +191,7 @@ function onPrepared(state: SchedulerState, context: Context, uid: string): void 
   const pod = waiting && podOf(state, waiting.key)
   if (waiting && pod?.metadata.uid === uid && !pod.metadata.deletionTimestamp) {
     const isReady = defaultProfile.plugins.every((plugin) => plugin.isPrepared?.(pod, takeSnapshot(state)) ?? true)
-    const isLate = !isReady && context.now >= waiting.until && !context.firstRelease
+    const isLate = !isReady && context.now >= waiting.until
     const error = isLate
       ? "context deadline exceeded"
       : defaultProfile.plugins

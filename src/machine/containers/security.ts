@@ -25,7 +25,7 @@ export interface SecurityRequest {
   readonly terminationLog: string
 }
 
-/** The process's security settings. Absent in clusters of profile 1, where everything runs as root and modes are not kept. */
+/** The process's security settings. */
 export type ProcessSecurity = {
   readonly user: User
   /** The bounding set, if it differs from the default. Only root has these capabilities in effect. */
@@ -67,28 +67,28 @@ const defaultCapabilities: readonly string[] =
   `CHOWN DAC_OVERRIDE FOWNER FSETID KILL SETGID SETUID SETPCAP NET_BIND_SERVICE NET_RAW SYS_CHROOT MKNOD AUDIT_WRITE
   SETFCAP`.split(/\s+/)
 
-/** Whether the process has a capability in effect, such as "CHOWN". */
+/** Whether the process has a capability in effect, such as "CHOWN". `security` is absent for the node's own. */
 export const hasCapability = (security: ProcessSecurity | undefined, name: string): boolean =>
   (security?.user.uid ?? 0) === 0 && (security?.capabilities ?? defaultCapabilities).includes(name)
 
 /** Ports below net.ipv4.ip_unprivileged_port_start need NET_BIND_SERVICE. */
-export const mayBind = (security: ProcessSecurity | undefined, port: number): boolean =>
+export const mayBind = (security: ProcessSecurity, port: number): boolean =>
   !isBindFiltered(security) &&
   (hasCapability(security, "NET_BIND_SERVICE") ||
     port >= Number(sysctlOf(security, "net.ipv4.ip_unprivileged_port_start")))
 
-const isBindFiltered = (security: ProcessSecurity | undefined): boolean =>
-  ["socket", "bind", "listen"].some((call) => security?.seccomp?.[call])
+const isBindFiltered = (security: ProcessSecurity): boolean =>
+  ["socket", "bind", "listen"].some((call) => security.seccomp?.[call])
 
 /** The kernel's check before one process reads another's memory, environment or root. `target` is absent for the node's own. */
-export function mayTrace(own: ProcessSecurity | undefined, target: ProcessSecurity | undefined): boolean {
+export function mayTrace(own: ProcessSecurity, target: ProcessSecurity | undefined): boolean {
   if (hasCapability(own, "SYS_PTRACE")) return true
   const isCovered = (name: string): boolean => !hasCapability(target, name) || hasCapability(own, name)
-  return target !== undefined && target.user.uid === own?.user.uid && allCapabilities.every(isCovered)
+  return target !== undefined && target.user.uid === own.user.uid && allCapabilities.every(isCovered)
 }
 
 /** The C library's message for a port that a process could not bind. */
-export const bindError = (security: ProcessSecurity | undefined, port: number): string =>
+export const bindError = (security: ProcessSecurity, port: number): string =>
   mayBind(security, port)
     ? "Address already in use"
     : isBindFiltered(security)
@@ -96,8 +96,8 @@ export const bindError = (security: ProcessSecurity | undefined, port: number): 
       : "Permission denied"
 
 /** Whether the process is root but cannot become another user, which many entrypoint scripts do. */
-export const cannotLeaveRoot = (security: ProcessSecurity | undefined): boolean =>
-  security?.user.uid === 0 && !(hasCapability(security, "SETUID") && hasCapability(security, "SETGID"))
+export const cannotLeaveRoot = (security: ProcessSecurity): boolean =>
+  security.user.uid === 0 && !(hasCapability(security, "SETUID") && hasCapability(security, "SETGID"))
 
 export type WorkerAccount = { readonly user: string; readonly group: string }
 

@@ -29,8 +29,8 @@ interface Namespace {
 /** containerd 2 opens the low ports only in a Pod's own network namespace. */
 const hostSysctls: Readonly<Record<string, string>> = { "net.ipv4.ip_unprivileged_port_start": "1024" }
 
-export const sysctlOf = (pod: Namespace | undefined, name: string): string =>
-  pod?.sysctls?.[name] ?? (pod?.hostNetwork ? hostSysctls[name] : undefined) ?? safeSysctls.get(name) ?? ""
+export const sysctlOf = (pod: Namespace, name: string): string =>
+  pod.sysctls?.[name] ?? (pod.hostNetwork ? hostSysctls[name] : undefined) ?? safeSysctls.get(name) ?? ""
 
 /** Whether a Pod has the node's value of a parameter, because none of its namespaces covers it. */
 export const sharesParameter = (pod: Namespace, name: string): boolean =>

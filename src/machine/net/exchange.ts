@@ -3,7 +3,15 @@ import { millis, seconds, type Micros } from "../../core/base/time.ts"
 import { hostOf, type ActorId, type Body, type Context } from "../../core/sim/types.ts"
 import { newFlow, type Endpoint } from "./host-network.ts"
 import type { LocalRequest } from "./local.ts"
-import { decideForwarding, redirected, sendBack, sendTo, type PacketHeader, type Hop } from "./packet-header.ts"
+import {
+  decideForwarding,
+  redirected,
+  sendBack,
+  sendTo,
+  type Hop,
+  type Opening,
+  type PacketHeader,
+} from "./packet-header.ts"
 import { tapOf } from "./packet-tap.ts"
 import { fabricOf, latencyBetween } from "./places.ts"
 import type { PolicyDrop } from "./policy-rules.ts"
@@ -175,9 +183,7 @@ function open(
   { source, to, ask: request, flow, tries, traced, way: tracked }: Omit<RetryOpen, "type">,
 ): RoutingResult {
   const route = tracked ?? routePacket(context, flow, source, to)
-  const opening: Pick<PacketHeader, "opening"> = context.firstRelease
-    ? {}
-    : { opening: { source, to, tries, way: route } }
+  const opening: Opening = { source, to, tries, way: route }
   if (route.type === "rejected")
     fail(context, context.self, context.incarnation, request.tag, refusedBy(to), 40 as Micros)
   else if (route.type === "unreachable")
@@ -229,7 +235,7 @@ function exchangeOf(
   request: ExchangeRequest,
   flow: number,
   traced: boolean,
-  opening: Pick<PacketHeader, "opening">,
+  opening: Opening,
 ): Exchange {
   const header: PacketHeader = {
     to,
@@ -237,7 +243,7 @@ function exchangeOf(
     flow,
     incarnation: context.incarnation,
     via: [],
-    ...opening,
+    opening,
     ...(traced ? { steps: [stepOf(context, to, chains)] } : {}),
   }
   return { ...request, binding: bindingOf(to), from: context.self, passage: header }

@@ -34,7 +34,7 @@ export interface PacketHeader {
 }
 
 /** One attempt to open a connection, and the route that the sender's host chose for it. */
-interface Opening {
+export interface Opening {
   readonly source: string
   readonly to: Endpoint
   readonly tries: number

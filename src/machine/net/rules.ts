@@ -85,9 +85,6 @@ function* matching(state: FabricState, from: HostId, to: HostId): Generator<Rule
   }
 }
 
-/** Whether a fault between Pods is in force. */
-export const hasPodRules = (context: Context): boolean => fabricOf(context).rules.some(({ pods }) => pods)
-
 function isEnd(state: FabricState, end: readonly string[], host: HostId): boolean {
   const place = state.places[host - 1]
   return (

@@ -12,6 +12,9 @@ export const downloadsFolder = "/var/cache/downloads"
 /** Helm downloads from repositories where this file exists. Recordings of earlier profiles have no such downloads. */
 export const publicRepositoriesPath = "/etc/.public-chart-repositories"
 
+/** Nothing is downloaded where this file exists. A recording that was made there has no answer to a request for a URL. */
+export const offlinePath = "/etc/.offline"
+
 /** A machine's copy of a URL, and what to tell the user if it only stands in for the real file. */
 export interface LocalCopy {
   readonly text: string

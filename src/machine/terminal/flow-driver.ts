@@ -31,7 +31,7 @@ import { emit } from "./output.ts"
 import { listenOn, reply } from "./ports.ts"
 import { sendRpc } from "./rpc.ts"
 import { withListing } from "./listings.ts"
-import { isWorkstation, localCopyOf } from "./downloads.ts"
+import { isWorkstation, localCopyOf, offlinePath } from "./downloads.ts"
 
 export type CallTimer = { readonly type: "terminal/patience" | "terminal/again"; readonly flow: number }
 
@@ -445,15 +445,14 @@ export function deliverItems(terminal: Terminal, flow: number, items: readonly u
 
 /**
  * Whether the browser page can download a URL for this command line. That needs a line that a user entered in a shell
- * on the laptop or a workstation, not over ssh and not with its input already supplied. Clusters that keep the
- * first Orrery release's behaviour (`firstRelease`) never download.
+ * on the laptop or a workstation, not over ssh and not with its input already supplied.
  */
 function canDownload({ state, context }: Terminal, name: string): boolean {
   const run = state.runs.get(name)
   const isTyped = run?.shell !== undefined && run.by === undefined && !run.closed
   return (
-    !context.firstRelease &&
     (context.hostName === "laptop" || isWorkstation(context)) &&
+    context.disk.read(offlinePath) === undefined &&
     isTyped &&
     !state.sessions.has(name)
   )

@@ -13,8 +13,8 @@ import { profileFlag, profileNote } from "./sheets/profile-note.ts"
 import { notesOf } from "./sheets/result-sheet.ts"
 import { verify } from "./verify.ts"
 
-/** Of the default profiles, only the first lacks the roles of RBAC. */
-const onFirstProfile = "!exists('ClusterRole', 'view')"
+/** Of the default profiles, only the first runs on bare metal, which has no StorageClass. */
+const onFirstProfile = "!exists('StorageClass', 'standard')"
 
 const earlierEngine = "0123456789abcdef"
 

@@ -120,7 +120,7 @@ describe("a Pod's view", () => {
 
   it("has its printer columns, its owner, and whether an image is a placeholder", () => {
     const image = "example.com/shop:1"
-    const imageID = `example.com/shop@${standInDigest(image, "assumed ports")}`
+    const imageID = `example.com/shop@${standInDigest(image)}`
     const container = { name: "a", ready: true, restartCount: 2, image, imageID, state: started }
     const owned = pod("a", {
       metadata: {

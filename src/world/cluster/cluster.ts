@@ -6,6 +6,7 @@ import type { Setup } from "../../core/sim/kernel-api.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { World, type Split } from "../../core/sim/world.ts"
 import { engineId } from "./engine-id.ts"
+import { withSeededEtcd } from "./etcd/seeded.ts"
 import { hostsOf, shardOf } from "./hosts.ts"
 import { withOperatingSystem, withResolver } from "./operating-system.ts"
 import { noteOutcome } from "./outcomes.ts"
@@ -49,7 +50,8 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
   const withRuntime = runtimeSetup(topology)
   const withLab = labSetup(topology)
   const provision = (spec: HostSpec): HostSpec => {
-    const installed = withLab(withRuntime(withSetup(withNodeFiles(spec, topology, options.epochMicros))))
+    const withFiles = withNodeFiles(withSeededEtcd(spec, topology, options.epochMicros), topology, options.epochMicros)
+    const installed = withLab(withRuntime(withSetup(withFiles)))
     return withExamUser(withResolver(withOperatingSystem(installed, topology), topology), topology, options.epochMicros)
   }
   const change: Setup["change"] = (members, body) => {
@@ -62,7 +64,7 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
     hosts: hostsOf(topology).map(provision),
     programs,
     fabric: fabric(),
-    firstRelease: profileOf(topology).firstRelease ?? false,
+    sharedStreams: profileOf(topology).sharedStreams ?? false,
     noteOutcome,
     newMilestones,
     journal: options.shards === 1 && topology.nodes <= journalLimits.nodes ? journalWriter : undefined,

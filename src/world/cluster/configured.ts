@@ -27,7 +27,7 @@ export function configured(
   const wrapped: Program<Logged> = {
     ...program,
     start(context, config) {
-      if (context.firstRelease || !isObject(config) || !config["argv"]) return program.start(context, config)
+      if (!isObject(config) || !config["argv"]) return program.start(context, config)
       const process = config as ProcessConfig
       const settings = configure(context, process, read)
       if (!settings) return {}

@@ -221,11 +221,9 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   const etcdServers = hasMember ? [] : stacked.length > 0 ? stacked.slice(0, 1) : externalMembers(topology)
   const { clientLimits: limited } = topology
   if (topology.controlPlane === "pods" && hasKubelets(topology)) {
-    const { firstRelease } = profileOf(topology)
     const cluster = clusterSettingsOf(topology)
     const node = { name, address }
-    // `members` becomes etcd's `--initial-cluster`. kubeadm lists only the members that exist when a node joins. In
-    // clusters of the first Orrery release (profile 1, `firstRelease`), all members start together and list each other.
+    // `members` becomes etcd's `--initial-cluster`. kubeadm lists only the members that exist when a node joins.
     const plane = {
       cluster: {
         ...cluster,
@@ -233,25 +231,21 @@ function controlPlane(topology: Topology, index: number): HostSpec {
         ...(index > 0 ? { extraArgs: { ...cluster.extraArgs, etcd: { "initial-cluster-state": "existing" } } } : {}),
       },
       node,
-      members: addressesOf(firstRelease ? stacked : stacked.slice(0, index + 1)),
+      members: addressesOf(stacked.slice(0, index + 1)),
     }
-    const files = components.flatMap((component) =>
-      Object.entries(
-        manifestFile(component, firstRelease ? { ...plane, onlyFlags: firstReleaseFlags(component) } : plane),
-      ),
-    )
+    const files = components.flatMap((component) => Object.entries(manifestFile(component, plane)))
     const kubelet = unit(
       "kubelet",
       {
         ...kubeletConfig(topology, address, address, zone, planeLabels),
-        ...(!firstRelease && { size: { ...controlPlaneSize(topology) } }),
+        size: { ...controlPlaneSize(topology) },
         taints: topology.nodes > 0 ? planeTaints : [],
       },
       kubeletRestart,
     )
     const disk = {
       ...Object.fromEntries(files),
-      ...(!firstRelease && hasMember && stacked.length > 1 ? joinedDataDirectory(stacked, node) : {}),
+      ...(hasMember && stacked.length > 1 ? joinedDataDirectory(stacked, node) : {}),
       ...prePulled([
         ...components.map((component) => imageOf(component, plane.cluster)),
         ...(hasAddons(topology) ? addonImagesOf(topology) : []),
@@ -306,7 +300,7 @@ function controlPlane(topology: Topology, index: number): HostSpec {
   )
 }
 
-const stackedMembers = (topology: Topology): readonly NodeSettings[] =>
+export const stackedMembers = (topology: Topology): readonly NodeSettings[] =>
   Array.from({ length: topology.etcdTopology === "external" ? 0 : topology.etcd }, (_, i) => ({
     name: planeName(topology, i),
     address: planeAddress(topology, i),
@@ -340,18 +334,6 @@ export function clusterSettingsOf(topology: Topology): ClusterSettings {
     ...(topology.etcdTopology === "external" ? { externalEtcd: externalMembers(topology).map(clientUrlOf) } : {}),
     extraArgs: { "kube-controller-manager": rates, "kube-scheduler": rates },
   }
-}
-
-/**
- * The only flags in the static Pod manifests of profile 1 (clusters of the first Orrery release), whose nodes have no
- * certificates.
- */
-const firstReleaseFlags = (component: PlanePart): readonly string[] => {
-  const flags = `advertise-address advertise-client-urls allocate-node-cidrs allow-privileged authorization-mode
-    bind-address cluster-cidr data-dir etcd-servers initial-advertise-peer-urls initial-cluster kube-api-qps kubeconfig
-    leader-elect listen-client-urls listen-metrics-urls listen-peer-urls name root-ca-file runtime-config secure-port
-    service-cluster-ip-range use-service-account-credentials`
-  return [...flags.split(/\s+/), ...(component === "kube-apiserver" ? ["client-ca-file"] : [])]
 }
 
 const clusterCidrOf = ({ nodes, autoscaledNodes = 0 }: Topology): string =>

@@ -21,7 +21,6 @@ import { tokenUsages } from "../../commands/kubeadm/token.ts"
 import type { Host } from "../../core/sim/host.ts"
 import type { HostSpec, MachineImage, Unit } from "../../core/sim/types.ts"
 import { clusterSettingsOf } from "./hosts.ts"
-import { profileOf } from "./profiles.ts"
 import { releaseOf, type Topology } from "./topology.ts"
 
 /** The token in the workers' user data. It is the example token of kubeadm's documentation. */
@@ -44,7 +43,6 @@ export const isJoining = ({ disk }: Host): boolean =>
 
 /** Returns the function that finishes each machine of a cluster, after `withNodeFiles`. */
 export function kubeadmSetup(topology: Topology): (spec: HostSpec) => HostSpec {
-  if (profileOf(topology).firstRelease) return (spec) => spec
   const packages = packageFiles(releaseOf(topology))
   const blank: MachineImage = {
     disk: { [manifestsFolder]: { type: "directory" }, ...kubeletPackageFiles, ...packages },

@@ -25,9 +25,9 @@ interface Seen {
 }
 
 export function manifestNotices(context: Context): string {
-  const { disk, firstRelease } = context
+  const { disk } = context
   let output = ""
-  for (const [component, read] of firstRelease ? [] : readers) {
+  for (const [component, read] of readers) {
     const key = `manifest-notices/${component}`
     const [text, seen] = [disk.read(manifestPath(component)), disk.read(key) as Seen | undefined]
     if (typeof text !== "string" || text === seen?.text) continue

@@ -49,7 +49,6 @@ const authoritiesAt = memoised((epoch) => {
 
 /** Adds those files to a machine that has a kubelet. Certificates are issued at the cluster's epoch. */
 export function withNodeFiles(spec: HostSpec, topology: Topology, epochMicros: number): HostSpec {
-  if (profileOf(topology).firstRelease) return spec
   const cluster = clusterSettingsOf(topology)
   if (spec.facts["role"] === "laptop")
     return { ...spec, disk: { ...spec.disk, "/home/learner/.kube/config": laptopKubeconfig(topology, epochMicros) } }

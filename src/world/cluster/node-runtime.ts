@@ -16,7 +16,6 @@ import {
 import { imageKey, kubeletRuntimeKey } from "../../machine/containers/runtime/records.ts"
 import type { HostSpec, MachineImage, Unit } from "../../core/sim/types.ts"
 import { userDataPath } from "./kubeadm-setup.ts"
-import { profileOf } from "./profiles.ts"
 import type { Topology } from "./topology.ts"
 
 type Disk = MachineImage["disk"]
@@ -37,7 +36,6 @@ function runtimeOf({ runtimes = [] }: Topology, { name }: HostSpec): RuntimeName
 
 /** Returns the function that finishes each machine of a cluster, after `kubeadmSetup`. */
 export function runtimeSetup(topology: Topology): (spec: HostSpec) => HostSpec {
-  if (profileOf(topology).firstRelease) return (spec) => spec
   return (spec) => {
     const containerd = spec.units.find(({ name }) => name === "containerd")
     if (!containerd) return spec

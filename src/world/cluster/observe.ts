@@ -67,8 +67,8 @@ export function etcdCluster(
 /**
  * Whether the changes since `revision` can no longer be listed: either etcd has compacted past it, or the leader's
  * revision is lower than it (data was restored or lost). A lower revision on another member is ignored, because it may
- * be catching up after a restart. Always false if `revision` is 0 or the member is not `administered` (as in clusters
- * of Orrery's first release).
+ * be catching up after a restart. Always false if `revision` is 0 or the member is not `administered` (as where init
+ * runs the control plane).
  */
 export function isReplacedSince(kernel: Machines, revision: number): boolean {
   const member = latestMember(kernel)

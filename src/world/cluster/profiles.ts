@@ -9,7 +9,7 @@ import { cloudHost, hasCloud } from "./cloud.ts"
 import { examples } from "./examples.ts"
 import { internetHosts } from "./internet.ts"
 import type { Topology } from "./topology.ts"
-import { publicRepositoriesPath } from "../../machine/terminal/downloads.ts"
+import { offlinePath, publicRepositoriesPath } from "../../machine/terminal/downloads.ts"
 
 /**
  * The initial data of one generation of clusters. Saved work names its profile, so the data of a released profile never
@@ -47,21 +47,14 @@ export interface Profile {
   readonly randomArrivals?: true
   /** Whether lookups ask for AAAA records as well as A records. */
   readonly asksForAaaa?: true
-  /** The one exception to "data only": see `Setup.firstRelease`. */
-  readonly firstRelease?: true
+  /** Whether all objects draw their generated names from one random stream: see `Setup.sharedStreams`. */
+  readonly sharedStreams?: true
+  /** Whether the etcd of several control planes starts with data: see `etcd/seeded.ts`. */
+  readonly seededEtcd?: true
 }
 
 const addedInProfile3 = ["shop.yaml", "shop-ingress.yaml"]
 const earlierExamples = Object.fromEntries(Object.entries(examples).filter(([name]) => !addedInProfile3.includes(name)))
-
-const profile1: Profile = {
-  extraHosts: () => [],
-  addons: addonsFor,
-  addonImages,
-  examples: earlierExamples,
-  laptopFiles: () => ({}),
-  firstRelease: true,
-}
 
 const profile2: Profile = {
   extraHosts: (topology) => [...(hasCloud(topology) ? [cloudHost] : []), ...internetHosts(topology)],
@@ -69,6 +62,18 @@ const profile2: Profile = {
   addonImages,
   examples: earlierExamples,
   laptopFiles: addonFiles,
+}
+
+/** Profile 2 on bare metal, with only the differences that its recordings depend on. */
+const profile1: Profile = {
+  ...profile2,
+  // They address hosts by position, so an extra host would take the number of a node that was added later.
+  extraHosts: () => [],
+  // They contain no downloads.
+  laptopFiles: (endpoint) => ({ ...profile2.laptopFiles(endpoint), [offlinePath]: "" }),
+  // Their commands quote generated names.
+  sharedStreams: true,
+  seededEtcd: true,
 }
 
 const profile3: Profile = {

@@ -14,8 +14,8 @@ import { type OptionalComponent, nodesMax, topologyShape } from "./topology-shap
 /** The description of a cluster. The page, recordings, lessons and scenarios share this schema. */
 export type Topology = {
   /**
-   * The cluster profile: a version number for the hosts, add-ons, files and flags that a cluster starts with. Profile 1
-   * is that of the first Orrery release. See `profiles.ts`.
+   * The cluster profile: a version number for the hosts, add-ons, files and flags that a cluster starts with.
+   * See `profiles.ts`.
    */
   readonly profile: number
   readonly zones: number
@@ -137,9 +137,6 @@ export function readTopology(value: Json): Topology | { readonly error: string }
   const read = { ...defaultTopology, ...given, etcd, nodeSize: { ...defaultTopology.nodeSize, ...nodeSize } }
   if (read.provider === "cloud" && read.profile === firstProfile)
     return { error: "topology.provider: cloud needs profile 2 or later" }
-  if (read.etcdTopology === "external" && read.profile === firstProfile)
-    return { error: "topology.etcdTopology: external needs profile 2 or later" }
-  if (read.runtimes && read.profile === firstProfile) return { error: "topology.runtimes: needs profile 2 or later" }
   if (read.podNetwork === "flannel" && read.profile < 3)
     return { error: "topology.podNetwork: flannel needs profile 3 or later" }
   if (read.podNetwork && read.setup === "manual")
@@ -149,10 +146,10 @@ export function readTopology(value: Json): Topology | { readonly error: string }
   if (read.examHosts && (read.profile < 4 || read.environment))
     return { error: "topology.examHosts: needs profile 4 or later, and cannot be combined with environment" }
   const needsKubeadm = read.setup === "manual" ? "setup" : read.version === undefined ? undefined : "version"
-  const hasKubeadm = read.profile > firstProfile && read.controlPlane === "pods" && read.without.length === 0
+  const hasKubeadm = read.controlPlane === "pods" && read.without.length === 0
   if (needsKubeadm && (!hasKubeadm || (nodesPerZone ?? read.nodes) === 0))
     return {
-      error: `topology.${needsKubeadm}: needs a complete cluster of profile 2 or later with at least one worker`,
+      error: `topology.${needsKubeadm}: needs a complete cluster with at least one worker`,
     }
   if (read.addons?.length && read.setup === "manual")
     return { error: "topology.addons: with a manual setup, install add-ons with kubectl apply" }
@@ -162,7 +159,7 @@ export function readTopology(value: Json): Topology | { readonly error: string }
     return { error: "topology.setup: a manual setup in the cloud is not simulated" }
   if (read.prepared === false && (read.setup !== "manual" || read.profile < 3 || read.runtimes))
     return { error: "topology.prepared: false needs a manual setup of profile 3 or later, without runtimes" }
-  const invalid = problemOfDeclarations(read.images ?? [], read.profile === firstProfile)
+  const invalid = problemOfDeclarations(read.images ?? [])
   if (invalid) return { error: `topology.images${invalid}` }
   const nodes = nodesPerZone === undefined ? read.nodes : nodesPerZone * read.zones
   if (read.repositories && (read.profile < 4 || !hasKubeadm || nodes === 0))

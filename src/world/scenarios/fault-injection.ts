@@ -54,14 +54,6 @@ export function beginFault(ctx: RunContext, name: string, action: FaultAction): 
   const { runState, context } = ctx
   const recoversAt = action.duration === undefined ? undefined : plus(context.now, micros(Math.max(1, action.duration)))
   const fault = faults[action.kind]
-  if (fault.needsLimits && context.firstRelease)
-    return failInjection(
-      ctx,
-      name,
-      `${action.kind} needs a cluster of profile 2 or later, which enforces resource limits`,
-    )
-  if (fault.needsFiles && context.firstRelease)
-    return failInjection(ctx, name, `${action.kind} needs a cluster of profile 2 or later`)
   if (fault.needsCloud && !context.machines.some(({ spec }) => spec.virtual))
     return failInjection(ctx, name, `${action.kind} needs a cluster of profile 2 or later that runs on the cloud`)
   const obstacle = fault.whyImpossible?.(ctx.reader, action.settings)

@@ -40,7 +40,7 @@ export function* imageNotices({
     const isLocal = (yield* findImage("podman", image))?.name !== undefined
     const response = isLocal || mayGetStandIn(image) ? yield* manifestOf(reference) : undefined
     if (response?.type === "manifest" && response.standIn) {
-      const assumptions = assumptionsFor(spec, container, isJob, response.standIn)
+      const assumptions = assumptionsFor(spec, container, isJob)
       result.notices.push(`${image} (container ${name}) is not simulated: ${assumptions}`)
       result.standIns.push(image)
     } else if (isLocal && (response?.type.match(/^no (tag|repository|registry)$/) || imagePullPolicy === "Never")) {

@@ -1,7 +1,6 @@
 // What systemctl prints about units.
 import { tabulate } from "../../../machine/command-kit/tabwriter.ts"
 import { loadedUnitFiles } from "../../../machine/config/systemd.ts"
-import { unitFileOf } from "../../../machine/containers/host/units.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { maskOf, runtimeUnitDirectory } from "../../../core/sim/unit-masks.ts"
 import { isLinked } from "./links.ts"
@@ -20,9 +19,7 @@ export function statusText(context: Context, unit: Unit): string {
   const isMasked = maskOf(context.disk, name) !== undefined
   const loaded = loadedUnitFiles(context, serviceName(name)).map(({ path }) => path)
   const file = loaded.find((path) => path.endsWith(name)) ?? unit.files()[0]?.path
-  // A machine of profile 1 has no unit files.
-  const builtIn = loaded.length === 0 ? unitFileOf(serviceName(name)).dropIn : undefined
-  const dropIns = builtIn === undefined ? loaded.filter((path) => path.endsWith(".conf")) : [`${file}.d/${builtIn}`]
+  const dropIns = loaded.filter((path) => path.endsWith(".conf"))
   const source = file === undefined ? unit.enablement : `${file}; ${enablementOf(context, unit)}; preset: enabled`
   const [since = "", ...details] = unit.details?.() ?? []
   const lines = [

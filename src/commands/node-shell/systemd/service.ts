@@ -9,7 +9,7 @@ import { runUnitCommands } from "./unit-commands.ts"
 export const asService = (program: Program): Program => ({
   ...program,
   start(context, config) {
-    if (context.firstRelease || prepare(context)) return program.start(context, config)
+    if (prepare(context)) return program.start(context, config)
     context.exit(1)
     return {}
   },

@@ -1,21 +1,13 @@
 import { check } from "../../cel/check.ts"
 import { ExpressionError, parse, type Node } from "../../cel/syntax.ts"
 import { nameOf, type RecordType, type Type } from "../../cel/types.ts"
-import type { FieldError } from "../field-error.ts"
 import { kubernetesLibrary } from "./library.ts"
 import { isSingleSchema, type Schema } from "../custom-resources/structural-schema.ts"
 
 /** The type of each variable: a type name, "dyn" if unknown, or a schema. */
 export type Names = Readonly<Record<string, string | { readonly schema: Schema }>>
 
-export type Checked = { readonly error: string; readonly strictOnly?: true } | { readonly type: string }
-
-/**
- * If the check failed with `strictOnly`, copies that flag to the field error. Clusters of the first Orrery release
- * ignore such errors.
- */
-export const asChecked = (error: FieldError, checked: Checked): FieldError =>
-  "error" in checked && checked.strictOnly ? { ...error, strictOnly: true } : error
+export type Checked = { readonly error: string } | { readonly type: string }
 
 /**
  * Returns the type of an expression, or the error that a real server's compiler reports. Only common mistakes are
@@ -45,10 +37,7 @@ const missingOperand = new RegExp(String.raw`(?:^|(?:${binaryOperator})(?!=))\s*
 function checkPunctuation(text: string): Checked {
   const bare = text.replaceAll(literals, (literal) => "x".repeat(literal.length))
   if (bare.includes("//")) return { type: "dyn" }
-  const refused = (at: number, why: string): Checked => ({
-    error: formatError(text, at, `Syntax error: ${why}`),
-    strictOnly: true,
-  })
+  const refused = (at: number, why: string): Checked => ({ error: formatError(text, at, `Syntax error: ${why}`) })
   const dots = bare.indexOf("..")
   if (dots >= 0) return refused(dots + 1, "no viable alternative at input '..'")
   const missing = missingOperand.exec(bare)

@@ -5,7 +5,7 @@ import { readExpression } from "../../cel/evaluate.ts"
 import { kubernetesLibrary } from "../cel/library.ts"
 import { defaultErrors } from "./default-errors.ts"
 import { knownFormat } from "./value-formats.ts"
-import { asChecked, checkExpression } from "../cel/check-expression.ts"
+import { checkExpression } from "../cel/check-expression.ts"
 import { isMessage } from "../kinds/string-formats.ts"
 import { internalForm } from "../kinds/internal-form.ts"
 import { isSingleSchema, structuralErrors, type Rule, type Schema } from "./structural-schema.ts"
@@ -353,7 +353,7 @@ function compiledErrors({ schema, at }: NestedSchema): FieldError[] {
       const why = "error" in found ? `${unread}: ${found.error}` : other
       return "type" in found && [type, "dyn"].includes(found.type)
         ? []
-        : [asChecked(invalid(`${path}.${field}`, internalForm("ValidationRule", rule), why), found)]
+        : [invalid(`${path}.${field}`, internalForm("ValidationRule", rule), why)]
     }
     return [
       ...expressionErrors("rule"),

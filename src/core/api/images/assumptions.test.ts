@@ -11,7 +11,7 @@ test.each([
   ["ORRERY_EXIT_CODE", false, false, ["assumed to exist", "exits with code 3"]],
 ])("a stand-in with the variable %s (in a Job: %s, built: %s) says %j", (name, isJob, isBuilt, phrases) => {
   const container = withVariable(name)
-  const text = assumptionsFor({ containers: [container] } as never, container, isJob, "assumed ports", isBuilt)
+  const text = assumptionsFor({ containers: [container] } as never, container, isJob, isBuilt)
   const all = ["assumed to exist", "assumed to stay up", "exits with code 3"]
   expect(all.filter((phrase) => text.includes(phrase))).toEqual(phrases)
 })

@@ -3,17 +3,8 @@ import { derived } from "../../base/memo.ts"
 import type { Container, ContainerStatus, Pod } from "../kinds/core/pod/types.ts"
 import { controllerOf } from "../meta.ts"
 import { parseReference } from "./reference.ts"
-import {
-  assumedPorts,
-  declaredPortsOf,
-  expectationsOf,
-  isBuiltStandIn,
-  noExpectations,
-  probesOf,
-  standInRuleOf,
-  type StandInRule,
-} from "./stand-in.ts"
-import { behaviourText, settingsInManifest, standInSettings } from "./stand-in-settings.ts"
+import { assumedPorts, declaredPortsOf, expectationsOf, isBuiltStandIn, probesOf, runsStandIn } from "./stand-in.ts"
+import { behaviourText, settingsInManifest } from "./stand-in-settings.ts"
 
 export const assumedToFinish = "assumes that the program finishes successfully, and does none of its work"
 
@@ -25,21 +16,14 @@ const hasOwnAccount = ({ serviceAccountName, automountServiceAccountToken }: Pod
   (serviceAccountName || "default") !== "default" && automountServiceAccountToken !== false
 
 /** Describes the stand-in for one container, as a sentence without its first capital and full stop. */
-export function assumptionsFor(
-  spec: Pod["spec"],
-  container: Container,
-  isJob: boolean,
-  rule: StandInRule,
-  isBuilt = false,
-): string {
+export function assumptionsFor(spec: Pod["spec"], container: Container, isJob: boolean, isBuilt = false): string {
   const reference = parseReference(container.image ?? "")
   const repository = "error" in reference ? "" : reference.repository
-  const isCurrent = rule === "assumed ports"
-  const expected = isCurrent ? expectationsOf(spec, container, isJob) : noExpectations
-  const settings = isCurrent ? settingsInManifest(container) : standInSettings({})
+  const expected = expectationsOf(spec, container, isJob)
+  const settings = settingsInManifest(container)
   const assumed = expected.finishes
     ? assumedToFinish
-    : assumedPorts(repository, declaredPortsOf(container), rule, expected).text
+    : assumedPorts(repository, declaredPortsOf(container), expected).text
   const main = behaviourText(settings, expected.finishes, assumed)
   const staysUp = !expected.finishes && settings.exitCode === undefined
   const others = [
@@ -48,7 +32,7 @@ export function assumptionsFor(
     !isBuilt && "The image is assumed to exist, and to need no credentials",
     staysUp && "The program is assumed to stay up, and its CPU and memory usage is invented",
     ...settings.problems,
-  ].filter((text) => isCurrent && text)
+  ].filter(Boolean)
   const [file = ""] = container.command ?? container.args ?? []
   const opening = commonCommand.test(file)
     ? "Orrery's shell runs its command, and assumes that the image has the files that it uses. A placeholder runs for any program of the image"
@@ -71,10 +55,9 @@ export const standInsOf = derived((pod: Pod): readonly StandIn[] => {
   return [...(spec.initContainers ?? []), ...(spec.containers ?? [])].flatMap((container) => {
     const { name, image = "" } = container
     const found: Partial<ContainerStatus> = statuses.find((each) => each.name === name) ?? {}
-    const rule = standInRuleOf(found)
-    if (!rule) return []
+    if (!runsStandIn(found)) return []
     const isBuilt = isBuiltStandIn(found.imageID)
-    return [{ container: name, image, assumptions: assumptionsFor(spec, container, isJobPod(pod), rule, isBuilt) }]
+    return [{ container: name, image, assumptions: assumptionsFor(spec, container, isJobPod(pod), isBuilt) }]
   })
 })
 

@@ -6,9 +6,6 @@ import { parseReference } from "./reference.ts"
 import { isStandInVariable } from "./stand-in-settings.ts"
 import { usualPorts } from "./usual-ports.ts"
 
-/** Profile 1 has the simpler rule that a stand-in answers on the declared ports, and assumes nothing else. */
-export type StandInRule = "declared ports" | "assumed ports"
-
 /** What a Pod's manifest implies about the program in one of its containers. */
 export type Expectations = {
   /** Whether it does one job and exits. */
@@ -87,11 +84,10 @@ const listed = (ports: readonly number[]): string => `${ports.length === 1 ? "po
 export function assumedPorts(
   repository: string,
   given: readonly number[],
-  rule: StandInRule,
   { isConfigured, impliedPorts }: Expectations,
 ): AssumedPorts {
-  const usual = rule === "assumed ports" ? usualPorts[repository] : undefined
-  if (!usual && given.length === 0 && rule === "assumed ports") {
+  const usual = usualPorts[repository]
+  if (!usual && given.length === 0) {
     const text = "answers on every port, because it cannot know where the image listens"
     return { required: [], optional: impliedPorts, isAny: true, text }
   }
@@ -110,8 +106,11 @@ export function assumedPorts(
   }
 }
 
-/** A stand-in has its own digest, so it can be recognized from a container's status. */
-export const standInDigest = (full: string, rule: StandInRule): string => `sha256:${fingerprint(`${rule} ${full}`, 4)}`
+/**
+ * A stand-in has its own digest, so it can be recognized from a container's status. Recorded commands can quote the
+ * digest, so the hashed text must not change.
+ */
+export const standInDigest = (full: string): string => `sha256:${fingerprint(`assumed ports ${full}`, 4)}`
 
 const builtMark = fingerprint("built stand-in", 1)
 
@@ -120,12 +119,10 @@ export const asBuiltStandIn = (digest: string): string => digest.slice(0, -built
 
 export const isBuiltStandIn = (imageID = ""): boolean => imageID.endsWith(builtMark)
 
-/** The rule of the container with that status. Undefined unless it runs a stand-in. */
-export function standInRuleOf(status: { readonly image?: string; readonly imageID?: string }): StandInRule | undefined {
+/** Whether the container with that status runs a stand-in. */
+export function runsStandIn(status: { readonly image?: string; readonly imageID?: string }): boolean {
   const { image = "", imageID = "" } = status
   const reference = parseReference(image)
-  if ("error" in reference || imageID === "") return undefined
-  if (isBuiltStandIn(imageID)) return "assumed ports"
-  const rules: readonly StandInRule[] = ["assumed ports", "declared ports"]
-  return rules.find((each) => imageID.endsWith(standInDigest(reference.full, each)))
+  if ("error" in reference || imageID === "") return false
+  return isBuiltStandIn(imageID) || imageID.endsWith(standInDigest(reference.full))
 }

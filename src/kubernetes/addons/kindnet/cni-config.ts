@@ -4,7 +4,7 @@ import { noticeOf, type Context, type FileChanged } from "../../../core/sim/type
 
 /** Writes the node's CNI configuration, which is what makes a new Node Ready. */
 export function writeCniConfig(context: Context, podCidr: string | undefined): void {
-  if (context.firstRelease || podCidr === undefined) return
+  if (podCidr === undefined) return
   const isFirst = !hasCniConfig(context.disk)
   context.disk.write(kindnetConfigPath, kindnetConfig(podCidr))
   if (isFirst) notifyOfCniConfig(context)

@@ -40,7 +40,7 @@ interface KindnetState {
   readonly nodes: Informer
   readonly origin: Micros
   /**
-   * Enforces NetworkPolicies. Absent in clusters of the first Orrery release. When a process that has this field exits,
+   * Enforces NetworkPolicies. Absent if it only maintains routes. When a process that has this field exits,
    * the simulated network removes the machine's NetworkPolicy filter.
    */
   networkPolicies?: PolicyController
@@ -94,7 +94,7 @@ export const kindnetd: Program<KindnetState, KindnetConfig> = {
     }
     context.bind(routesNotice)
     startInformer(context, state.net, state.client, state.nodes)
-    if (!context.firstRelease && !routesOnly) state.networkPolicies = watchPolicies(context, state, own)
+    if (!routesOnly) state.networkPolicies = watchPolicies(context, state, own)
     return state
   },
   handle(state, body, context) {

@@ -34,7 +34,7 @@ const isPublic = ({ isResourceRequest, verb, path }: Action): boolean =>
 const privileged: Decision = Object.freeze({ allowed: true, by: mastersGroup, reason: "" })
 const ownNode: Decision = Object.freeze({ allowed: true, by: "Node", reason: "" })
 
-/** Decides without the Node authorizer. Without a policy, as in cluster profile 1, only anonymous users are refused. */
+/** Decides without the Node authorizer. Without a policy, as with AlwaysAllow, only anonymous users are refused. */
 export function decideByRoles(policy: Policy | undefined, user: Identity, action: Action): Decision {
   if (user.groups.includes(mastersGroup)) return privileged
   if (!policy) return { allowed: user.name !== anonymousName || isPublic(action), by: "AlwaysAllow", reason: "" }

@@ -64,8 +64,7 @@ export function readAccountToken(
   if (!isSigned && !isFromEarlierRelease(token)) return refusal(signatureError(token, keys))
   const given = issuer === secretIssuer ? own : [claims["aud"]].flat().filter((each) => typeof each === "string")
   const audiences = requested.filter((audience) => given.includes(audience))
-  // The first release did not check the audience of a request's token.
-  if (audiences.length === 0 && !(config.firstRelease && requested === own))
+  if (audiences.length === 0)
     return refusal(`token audiences ${goList(given)} is invalid for the target audiences ${goList(requested)}`)
   if (issuer === secretIssuer) return success({ audiences, ...secretToken(claims, token, looksUpSecrets) })
   if (numberAt(claims, "exp") * 1_000_000 + leewayMicros < now) return refusal("service account token has expired")

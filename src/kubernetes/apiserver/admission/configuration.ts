@@ -10,7 +10,7 @@ export function loadAdmissionConfiguration(
   context: Context,
   config: Json,
 ): { readonly podSecurity?: PodSecurityConfiguration } {
-  if (context.firstRelease || !isObject(config) || !config["argv"]) return {}
+  if (!isObject(config) || !config["argv"]) return {}
   const process = config as ProcessConfig
   const path = flagOf(process, "admission-control-config-file")
   if (path === undefined) return {}

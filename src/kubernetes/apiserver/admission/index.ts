@@ -9,10 +9,8 @@ import { resourceQuota } from "./resource-quota.ts"
 import { serviceAccount } from "./service-account.ts"
 import { storageProtection } from "./storage-protection.ts"
 import { taintNodesByCondition } from "./taint-nodes-by-condition.ts"
-import { derived } from "../../../core/base/memo.ts"
 import { certificateApproval, certificateSigning, certificateSubjectRestriction } from "./certificates.ts"
 import { nodeRestriction } from "./node-restriction.ts"
-import { notEnforced } from "./not-enforced.ts"
 import { podSecurity } from "./pod-security.ts"
 import { rbacEscalation } from "./rbac-escalation.ts"
 import { runtimeClass } from "./runtime-class.ts"
@@ -44,25 +42,3 @@ export const admissionPlugins: readonly AdmissionPlugin[] = [
   rbacEscalation,
   resourceQuota,
 ]
-
-const accessControlPlugins: readonly AdmissionPlugin[] = [
-  nodeRestriction,
-  podSecurity,
-  claimResize,
-  runtimeClass,
-  certificateApproval,
-  certificateSigning,
-  certificateSubjectRestriction,
-  podResizeValidator,
-  ...dynamicPlugins,
-  rbacEscalation,
-]
-
-/**
- * For clusters of Orrery's first release, which had no access control: removes those plugins and appends `notEnforced`,
- * which warns that their objects have no effect.
- */
-export const withoutAccessControl = derived((plugins: readonly AdmissionPlugin[]): readonly AdmissionPlugin[] => [
-  ...plugins.filter((plugin) => !accessControlPlugins.includes(plugin)),
-  notEnforced,
-])

@@ -36,7 +36,6 @@ interface EndpointSlice extends ApiObject {
 
 /** Writes the conditions that are out of date. It runs when an APIService changes, and with each renewal of the server's Lease. */
 export function updateAvailability(driver: ApiDriver, state: ApiServerState, context: Context): void {
-  if (state.config.firstRelease) return
   for (const apiService of state.access.apiServices as readonly ApiService[]) {
     const known = availabilityOf(apiService)
     const found = check(state, apiService)

@@ -7,6 +7,7 @@ import type { Binding, Role } from "../../../core/api/rbac/policy.ts"
 import { uncovered } from "../../../core/api/rbac/rules.ts"
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { formatTime, instant } from "../../../core/base/instant.ts"
+import type { Json } from "../../../core/base/json.ts"
 import { plus } from "../../../core/base/time.ts"
 import { uuid } from "../../../core/base/uuid.ts"
 import { etcdResponseOf, sendEtcdRequest, isError } from "../../etcd/client.ts"
@@ -31,16 +32,9 @@ export function reconcileBootstrapRoles(state: ApiServerState, context: Context)
     const compare: Compare[] = []
     const success: Operation[] = []
     for (const requested of objects) {
-      const { name, namespace } = requested.metadata
-      const prefix = `${registryRoot}${requested.kind.toLowerCase()}s/`
-      const key = namespace ? `${prefix}${namespace}/${name}` : prefix + name
-      const found = state.caches[prefix]?.objects.get(key)
-      const object = found
-        ? restored(found, requested)
-        : {
-            ...requested,
-            metadata: { ...requested.metadata, uid: uuid([word(), word(), word(), word()]), creationTimestamp },
-          }
+      const key = keyOf(requested)
+      const found = state.caches[prefixOf(requested)]?.objects.get(key)
+      const object = found ? restored(found, requested) : created(requested, word, creationTimestamp)
       if (!object) continue
       compare.push({ key, target: "mod", result: "=", operand: found ? revisionOf(found) : 0 })
       success.push({ type: "put", key, value: deepFreeze(toValue(object)) })
@@ -49,6 +43,28 @@ export function reconcileBootstrapRoles(state: ApiServerState, context: Context)
       sendEtcdRequest(context, state.net, state.etcd, { type: "txn", compare, success, failure: [] }, tag)
   }
 }
+
+/** The default roles and bindings as etcd stores them, by key. `word` returns 32 random bits, for their UIDs. */
+export const storedBootstrapRoles = (
+  word: () => number,
+  creationTimestamp: string,
+): readonly (readonly [string, Json])[] =>
+  [...bootstrapPolicy.roles, ...bootstrapPolicy.bindings].map((requested) => [
+    keyOf(requested),
+    deepFreeze(toValue(created(requested, word, creationTimestamp))),
+  ])
+
+const prefixOf = ({ kind }: Role | Binding): string => `${registryRoot}${kind.toLowerCase()}s/`
+
+function keyOf(object: Role | Binding): string {
+  const { name, namespace } = object.metadata
+  return prefixOf(object) + (namespace ? `${namespace}/${name}` : name)
+}
+
+const created = (requested: Role | Binding, word: () => number, creationTimestamp: string): Role | Binding => ({
+  ...requested,
+  metadata: { ...requested.metadata, uid: uuid([word(), word(), word(), word()]), creationTimestamp },
+})
 
 /** A default object with its missing rules or subjects added back; undefined if it needs no change. */
 function restored(found: ApiObject, requested: Role | Binding): Role | Binding | undefined {

@@ -101,12 +101,7 @@ export function* newObject(
       }) as number,
     )
   fillForCreate(draft, yield* newUid(), now)
-  const context = {
-    subresource: info.subresource,
-    now,
-    lenient: exchange.config.firstRelease,
-    user: exchange.request.user,
-  }
+  const context = { subresource: info.subresource, now, user: exchange.request.user }
   prepareForCreate(kind, draft, context)
   const unallocated = yield* allocate(exchange, draft, undefined)
   if (unallocated) return unallocated
@@ -117,7 +112,7 @@ export function* newObject(
   warnings.push(
     ...warningsOf(kind, draft),
     ...(yield* podLimitWarnings(exchange, draft)),
-    ...notSimulatedWarnings(kind, draft, undefined, exchange.config.firstRelease),
+    ...notSimulatedWarnings(kind, draft, undefined),
   )
   // A dry run skips this check, because upstream performs it in the storage layer, which a dry run never reaches.
   if (metadata.resourceVersion && !exchange.dryRun)

@@ -90,7 +90,7 @@ function whyPreconditionFails(
  * Decides whether a deletion removes the object, marks it as terminating, or leaves it unchanged. Upstream:
  * registry.Store's Delete with rest.BeforeDelete.
  */
-function changeOf({ resource, config }: Exchange, options: DeleteOptions, current: ApiObject, now: Instant): Change {
+function changeOf({ resource }: Exchange, options: DeleteOptions, current: ApiObject, now: Instant): Change {
   if (holdsContent(current)) {
     const closed = markTerminating(current, now)
     return closed === current ? { type: "keep" } : { type: "put", draft: closed }
@@ -102,9 +102,7 @@ function changeOf({ resource, config }: Exchange, options: DeleteOptions, curren
   const finalizers = finalizersFor(resource.kind.plural === "events" ? {} : options, current.metadata.finalizers ?? [])
   const pending = finalizers.length > 0
   if (pending || current.metadata.finalizers) draft.metadata.finalizers = finalizers
-  // In clusters of the first Orrery release, a request cannot lengthen a `terminationGracePeriodSeconds` of 0.
-  const requested = config.firstRelease ? undefined : options.gracePeriodSeconds
-  const grace = markGraceful(draft, options, resource.kind.gracePeriodSeconds(current, requested), now)
+  const grace = markGraceful(draft, options, resource.kind.gracePeriodSeconds(current, options.gracePeriodSeconds), now)
   // If the object is already marked, with no finalizers and a grace period of 0, an API server died between marking and
   // removing it. Remove it now. Upstream waits for the next update.
   if (grace === "pending")

@@ -24,7 +24,6 @@ const clusterInfoKey = "kube-public/cluster-info"
 export const bootstrapSigner: Controller = {
   name: "bootstrap-signer",
   account: "bootstrap-signer",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 1,

@@ -43,7 +43,6 @@ const withoutReviews = (key: string): Readonly<Record<string, null>> => ({
 export const certificateApproving: Controller = {
   name: "certificatesigningrequest-approving",
   account: "certificate-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

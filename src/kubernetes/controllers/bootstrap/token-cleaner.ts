@@ -7,7 +7,6 @@ import { readOf, settled, sources, type Controller } from "../runtime/contract.t
 export const tokenCleaner: Controller = {
   name: "token-cleaner",
   account: "token-cleaner",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 1,

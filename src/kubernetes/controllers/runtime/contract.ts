@@ -141,8 +141,6 @@ export interface View {
   /** When this controller started. Periodic ticks are counted from here. */
   readonly beganAt: Micros
   readonly config: ManagerConfig
-  /** Whether the cluster behaves as in the first Orrery release (`Setup.firstRelease`). */
-  readonly firstRelease?: boolean
   get<T extends ApiObject>(source: AnySource, key: string): T | undefined
   list<T extends ApiObject>(source: Source): readonly T[]
   /** The objects with this value in an index, in key order. */
@@ -300,8 +298,6 @@ export interface Controller {
   readonly account: string
   /** The user of its requests, if that is not the service account in `account`. */
   readonly user?: User
-  /** Set if the controller does not run in clusters of the first Orrery release (`Setup.firstRelease`). */
-  readonly notInFirstRelease?: true
   readonly qps: number
   readonly burst: number
   readonly workers: number

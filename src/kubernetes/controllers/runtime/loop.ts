@@ -554,7 +554,6 @@ function viewOf(host: LoopHost, context: Context, state: ControllerState): View 
     instant: instantAt(context.epochMicros as Instant, context.now),
     beganAt: state.beganAt,
     config: host.config,
-    firstRelease: context.firstRelease,
     get: <T extends ApiObject>(source: AnySource, key: string) =>
       host.informers[source]?.cache.get(key) as T | undefined,
     list: <T extends ApiObject>(source: Source) => objectsOf<T>(informerOf(source)),

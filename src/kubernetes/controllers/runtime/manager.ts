@@ -58,7 +58,7 @@ export const managerOf = (name: string, user: User, controllers: readonly Contro
  */
 const leaderCallbacksOf = (controllers: readonly Controller[]): LeaderCallbacks<ManagerState> => ({
   begin(elected, context) {
-    const running = enabled(controllers, context, elected.config as ManagerConfig)
+    const running = enabled(controllers, elected.config as ManagerConfig)
     const names = [...new Set(running.flatMap(({ watches }) => watches))]
     const requester = { ...elected.events.requester, name: "shared-informers" }
     const program = elected.election.component
@@ -96,12 +96,8 @@ const leaderCallbacksOf = (controllers: readonly Controller[]): LeaderCallbacks<
   },
 })
 
-const enabled = (
-  controllers: readonly Controller[],
-  { firstRelease }: Context,
-  { disabled }: ManagerConfig,
-): readonly Controller[] =>
-  controllers.filter(({ name, notInFirstRelease }) => !(firstRelease && notInFirstRelease) && !disabled?.includes(name))
+const enabled = (controllers: readonly Controller[], { disabled }: ManagerConfig): readonly Controller[] =>
+  controllers.filter(({ name }) => !disabled?.includes(name))
 
 function onInformerEvent(
   state: ManagerState,
@@ -118,7 +114,7 @@ function onInformerEvent(
   // Notify the controllers even if no object changed, when the cache has synced or its revision has advanced. A
   // controller may be waiting for the cache to show one of its writes.
   if (seen.length > 0 || from.synced !== synced || from.revision !== revision)
-    onChanges(state, context, enabled(controllers, context, state.config), seen)
+    onChanges(state, context, enabled(controllers, state.config), seen)
 }
 
 /**

@@ -45,7 +45,6 @@ const event = eventsOf("attachdetach-controller")
 export const attachDetach: Controller = {
   name: "attachdetach",
   account: "attachdetach-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 10,

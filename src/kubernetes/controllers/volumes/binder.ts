@@ -53,8 +53,8 @@ export const volumeBinder: Controller = {
   wakes({ source, key, object, before }, view) {
     if (source === "storageClasses" || source === "pods") return []
     // When a claim is deleted, also queue the volumes that are reserved for it, since one may have been provisioned but
-    // not yet bound. Clusters of the first Orrery release have no provisioning.
-    if (source === "persistentVolumeClaims" && !object && !view.firstRelease)
+    // not yet bound.
+    if (source === "persistentVolumeClaims" && !object)
       return [claimPrefix + key, ...reservedFor(before as Claim, view)]
     if (source === "persistentVolumeClaims")
       return [claimPrefix + key, ...volumeKeys((object ?? before) as Claim | undefined)]
@@ -79,8 +79,8 @@ const reservedFor = ({ metadata }: Claim, view: View): readonly string[] =>
     .flatMap((volume) => (volume.spec?.claimRef?.uid === metadata.uid ? [volumePrefix + volume.metadata.name] : []))
 
 /** The provisioner that has to create a volume for the claim now, if any. */
-function provisionerOf(claim: Claim, own: StorageClass | undefined, view: View): string | undefined {
-  const isDue = !view.firstRelease && !claim.spec?.volumeName && (!waitsForConsumer(own) || selectedNodeOf(claim))
+function provisionerOf(claim: Claim, own: StorageClass | undefined): string | undefined {
+  const isDue = !claim.spec?.volumeName && (!waitsForConsumer(own) || selectedNodeOf(claim))
   return isDue && own?.provisioner !== noProvisioner ? own?.provisioner : undefined
 }
 
@@ -109,11 +109,10 @@ function syncClaim(key: string, view: View): Plan {
   const volume = volumeFor(claim, view.list<Volume>("persistentVolumes"))
   // A WaitForFirstConsumer claim is bound only to a volume that is reserved for it, for example by the scheduler, or
   // that the claim names in `volumeName`.
-  const isNamed = !view.firstRelease && claim.spec?.volumeName
-  if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || isNamed)) return bind(claim, volume)
+  if (volume && (!waitsForConsumer(own) || volume.spec?.claimRef || claim.spec?.volumeName)) return bind(claim, volume)
   const defaultStorageClass = namesStorageClass(claim) ? undefined : defaultClass(view.list("storageClasses"))
   if (defaultStorageClass) return assignDefaultClass(claim, defaultStorageClass)
-  const provisioner = provisionerOf(claim, own, view)
+  const provisioner = provisionerOf(claim, own)
   if (provisioner && claim.metadata.annotations?.[provisionerAnnotation] !== provisioner)
     return handToProvisioner(claim, provisioner)
   return { ...waitForResync(claim, view), events: unboundEvents(claim, own, view) }
@@ -228,7 +227,7 @@ function unboundEvents(claim: Claim, own: StorageClass | undefined, view: View):
     return [
       claimEvent(claim, "Warning", "ProvisioningFailed", `storageclass.storage.k8s.io "${storageClassName}" not found`),
     ]
-  if (waitsForConsumer(own) && !provisionerOf(claim, own, view)) return [whyDelayed(claim, view)]
+  if (waitsForConsumer(own) && !provisionerOf(claim, own)) return [whyDelayed(claim, view)]
   if (provisioner === noProvisioner)
     return [claimEvent(claim, "Warning", "ProvisioningFailed", `no volume plugin matched name: ${noProvisioner}`)]
   return [
@@ -243,7 +242,8 @@ function unboundEvents(claim: Claim, own: StorageClass | undefined, view: View):
 
 function whyDelayed(claim: Claim, view: View): ControllerEvent {
   const { namespace = "", name } = claim.metadata
-  const pods = (view.firstRelease ? [] : view.inNamespace<Pod>("pods", namespace))
+  const pods = view
+    .inNamespace<Pod>("pods", namespace)
     .filter((pod) => !pod.spec.nodeName && pod.status.phase === "Pending" && allClaimsOf(pod).includes(name))
     .map(({ metadata }) => metadata.name)
   if (pods.length === 0)
@@ -340,19 +340,17 @@ function syncBoundClaim(claim: Claim, view: View): Plan {
 
 /**
  * Sets a volume's phase: Available without a claim, or Released once its claim is gone. Then applies the reclaim policy
- * to a released volume, except in clusters of the first Orrery release.
+ * to a released volume.
  */
 function syncVolume(name: string, view: View): Plan {
   const volume = view.get<Volume>("persistentVolumes", name)
   if (!volume) return settled
   const { claimRef } = volume.spec ?? {}
   const claim = claimRef && view.get<Claim>("persistentVolumeClaims", `${claimRef.namespace}/${claimRef.name}`)
-  const reclaims = !view.firstRelease
   // A provisioned volume is surplus if its claim was bound to another volume in the meantime.
-  const isSurplus =
-    reclaims && volume.metadata.annotations?.[provisionedByAnnotation] && (claim?.spec?.volumeName || name) !== name
+  const isSurplus = volume.metadata.annotations?.[provisionedByAnnotation] && (claim?.spec?.volumeName || name) !== name
   const isGone = claimRef?.uid !== undefined && (claim?.metadata.uid !== claimRef.uid || Boolean(isSurplus))
-  if (reclaims && isGone && ["Released", "Failed"].includes(volume.status?.phase ?? "")) return reclaim(volume)
+  if (isGone && ["Released", "Failed"].includes(volume.status?.phase ?? "")) return reclaim(volume)
   const phase = isGone ? "Released" : claimRef?.uid ? "Bound" : "Available"
   if (phase === "Bound" || volume.status?.phase === phase) return settled
   return {

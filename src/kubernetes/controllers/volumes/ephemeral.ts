@@ -21,7 +21,6 @@ const hasEphemeral = (pod: Pod | undefined): boolean => pod?.spec.volumes?.some(
 export const ephemeralVolume: Controller = {
   name: "ephemeral-volume",
   account: "ephemeral-volume-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 5,

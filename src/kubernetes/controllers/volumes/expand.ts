@@ -9,7 +9,6 @@ const event = eventsOf("volume_expand")
 export const volumeExpander: Controller = {
   name: "persistentvolume-expander",
   account: "expand-controller",
-  notInFirstRelease: true,
   qps: 20,
   burst: 30,
   workers: 1,

@@ -53,7 +53,7 @@ export const admittedPods = ({ pods }: KubeletState): readonly Pod[] =>
 /** Gives a worker the latest version of its Pod. If its new sizes do not fit, it keeps the old ones for now. */
 export function allocate(state: KubeletState, context: Context, worker: Worker, desired: Pod): Worker {
   const { pods, nodes } = state
-  const isResize = !context.firstRelease && !equalJson(sizesOf(desired), sizesOf(worker.pod))
+  const isResize = !equalJson(sizesOf(desired), sizesOf(worker.pod))
   if (!isResize || worker.stage !== "sync") return putWorker(pods, worker, { pod: desired, deferred: undefined })
   const node = nodes.cache.get(context.hostName) as Node | undefined
   const others = admittedPods(state).filter(({ metadata }) => metadata.uid !== worker.uid)

@@ -61,7 +61,6 @@ interface Finding extends Shortage {
 
 /** Sets up the node's cgroups. After a restart, the kubelet checks for changes that it missed. */
 export function startEvictionManager(state: KubeletState, context: Context): void {
-  if (context.firstRelease) return
   const { disk, boots } = context
   const { cpu, memory, ephemeralStorage } = state.config.size
   const before = nodeResourcesOf(disk)

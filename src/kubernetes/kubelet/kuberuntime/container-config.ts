@@ -23,8 +23,8 @@ import { appliedResources } from "./container-resources.ts"
 export interface ContainerConfig {
   readonly env: Environment
   readonly mounts: readonly Mount[]
-  readonly security?: SecurityRequest
-  readonly resources?: AppliedResources
+  readonly security: SecurityRequest
+  readonly resources: AppliedResources
   readonly dns?: ClusterDns
   readonly nodeResolvConf?: string
 }
@@ -56,22 +56,20 @@ export function configure(
   const nodeMemory = wholeValue(state.config.size.memory)
   const mounts = containerMounts(pod, container, env.value, context)
   if (!mounts.ok) return mounts
-  const resources = context.firstRelease ? {} : { resources: appliedResources(pod, container, nodeMemory) }
   const { dns } = state.config
   const inherited = inheritedResolvConf(context.disk, dns)
   if (!inherited.ok) return inherited
-  const setting = {
-    env: env.value,
-    nodeResolvConf: inherited.value,
-    mounts: mounts.value,
-    ...resources,
-    ...(dns ? { dns } : {}),
-  }
-  if (context.firstRelease) return success(setting)
   const refused = whyNotNonRoot(pod, container, imageUserOf(context, container))
   if (refused !== undefined) return refusal(refused)
   const seccomp = seccompProfileOf(pod, container, state.config.seccompDefault)
-  return success({ ...setting, security: { ...securityRequestOf(pod, container), ...(seccomp && { seccomp }) } })
+  return success({
+    env: env.value,
+    nodeResolvConf: inherited.value,
+    mounts: mounts.value,
+    resources: appliedResources(pod, container, nodeMemory),
+    ...(dns ? { dns } : {}),
+    security: { ...securityRequestOf(pod, container), ...(seccomp && { seccomp }) },
+  })
 }
 
 /** The process that the runtime starts for a container. */
@@ -90,8 +88,9 @@ export const processOf = (
   expectations: expectationsOf(pod.spec, container, isJobPod(pod)),
   mounts,
   files: dnsFilesOf(pod, address, dns, nodeResolvConf),
-  ...(security ? { security, ...pidSharingOf(pod, container) } : {}),
-  ...(resources ? { resources } : {}),
+  security,
+  ...pidSharingOf(pod, container),
+  resources,
   ...(container.stdin
     ? { reads: { stdin: true, tty: container.tty ?? false, once: container.stdinOnce ?? false } }
     : {}),

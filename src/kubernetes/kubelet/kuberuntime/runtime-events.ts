@@ -62,7 +62,7 @@ function onProcessStateChange(state: KubeletState, context: Context, { type, nam
   const isBack = type === "process/continued" || type === "unit/began"
   if (!runtimes[kubeletRuntime(context.disk)].units.includes(name)) return wakeProbes(state, context, actor, isBack)
   if (isBack) return runtimeError(context) === undefined ? onRuntimeRecovered(state, context) : undefined
-  const err = context.firstRelease ? undefined : runtimeError(context)
+  const err = runtimeError(context)
   if (err) log(context, "E", structured("kubelet.go:3247", "Container runtime sanity check failed", { err }))
   resumeFlows(state, context, onRuntimeLost(state, context, type === "unit/ended" ? "ended" : "hung"))
   scheduleStatusCheck(state, context)

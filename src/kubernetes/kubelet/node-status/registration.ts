@@ -96,7 +96,7 @@ function registered(state: KubeletState, context: Context, node: JsonObject): vo
 
 function onCsiNodeReady(state: KubeletState, context: Context): void {
   state.status.readiness = { ...state.status.readiness, csiNode: true }
-  if (state.volumes.isEnabled) reconcileSoon(context)
+  reconcileSoon(context)
   statusChanged(state, context)
 }
 

@@ -232,7 +232,7 @@ function patchOf(next: JsonObject, node: JsonObject | undefined): JsonObject {
 export function scheduleStatusCheck({ status }: KubeletState, context: Context): void {
   if (status.reportedAt === undefined) return
   if (!status.busy) armEarlier(context, nextOnGrid(status.origin, updatePeriod, context.now))
-  else if (!context.firstRelease) status.recheck = true
+  else status.recheck = true
 }
 
 function armReport(state: KubeletState, context: Context): void {

@@ -188,7 +188,7 @@ function onObject(state: KubeletState, context: Context, update: ReturnType<type
  */
 function onPodsSynced(state: KubeletState, context: Context): void {
   removeOrphanedPods(state, context)
-  if (state.volumes.isEnabled) reconcileSoon(context)
+  reconcileSoon(context)
   syncMirrors(state, context)
 }
 
@@ -258,8 +258,7 @@ function onPodAdded(state: KubeletState, context: Context, uid: string, pod: Pod
 
 /**
  * Why the kubelet rejects a new Pod; undefined if it admits the Pod. Nothing is checked if the Node is not cached yet,
- * or if the Pod has a sandbox and so was admitted earlier. Clusters that keep the first Orrery release's behaviour
- * (`firstRelease`) skip the sysctl, OS and hostPort checks.
+ * or if the Pod has a sandbox and so was admitted earlier.
  */
 function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod): Refusal | undefined {
   const node = state.nodes.cache.get(context.hostName) as Node | undefined
@@ -267,7 +266,9 @@ function refusalOf(state: KubeletState, context: Context, uid: string, pod: Pod)
   const others = admittedPods(state)
   return (
     whyRefusedUnderPressure(pod, Object.keys(state.pressures)) ??
-    (context.firstRelease ? undefined : (whySysctlForbidden(pod) ?? whyWrongOs(pod) ?? whyPortTaken(pod, others))) ??
+    whySysctlForbidden(pod) ??
+    whyWrongOs(pod) ??
+    whyPortTaken(pod, others) ??
     whyRefused(pod, others, node)
   )
 }

@@ -96,7 +96,7 @@ function handleRequest(state: KubeletState, context: Context, flow: number, requ
           ...(pod.metadata.labels && { labels: pod.metadata.labels }),
           attempt: request.attempt,
           options: sandboxOptionsOf(pod),
-          ...(!context.firstRelease && podMemoryLimit(pod)),
+          ...podMemoryLimit(pod),
           address: isHostNetwork(pod) ? { host: state.config.address } : { range: podRange(state, context) },
           portMappings: pod.spec.containers
             .flatMap(({ ports = [] }) => ports)
@@ -115,7 +115,7 @@ function handleRequest(state: KubeletState, context: Context, flow: number, requ
     case "image":
       return now(imageOf(state, context, worker, request.source))
     case "image volumes":
-      return now(imageVolumesOf(context, pod))
+      return now(imageVolumesOf(pod))
     case "missing pull secrets":
       return now(missingPullSecrets(state, pod))
     case "pull": {
@@ -149,7 +149,7 @@ function handleRequest(state: KubeletState, context: Context, flow: number, requ
       awaitMount(context, flow, request.micros)
       return "later"
     case "unsimulated volumes":
-      return now(unsimulatedVolumes(context, pod))
+      return now(unsimulatedVolumes(pod))
     case "remove volumes":
       releaseCsiVolumes(state, context, uid)
       return now(removeVolumes(context, uid))
@@ -183,7 +183,7 @@ function onContainer(
     case "create": {
       const before = latest(podIn(context.disk, uid), request.container)
       const restartCount = before ? before.restartCount + 1 : restartCountFromStatus(state, worker, request.container)
-      const profile = context.firstRelease ? undefined : seccompProfileOf(pod, containerOf(pod, request.container))
+      const profile = seccompProfileOf(pod, containerOf(pod, request.container))
       const container = {
         ...(typeof profile === "object" && { seccompFile: profile.file }),
         name: request.container,

@@ -65,9 +65,8 @@ function readManifests(state: KubeletState, context: Context): void {
   }
   for (const [file] of context.disk.entries(`${folder}/`, `${folder}0`)) {
     const text = readThroughLinks(readEntry, file)
-    // The kubelet skips subdirectories, and names that begin with a dot. Clusters that keep the first Orrery release's
-    // behaviour (`firstRelease`) do not.
-    const isSkipped = !context.firstRelease && /^\.|\//.test(file.slice(folder.length + 1))
+    // The kubelet skips subdirectories, and names that begin with a dot.
+    const isSkipped = /^\.|\//.test(file.slice(folder.length + 1))
     // Ignore empty files, because a shell redirection empties a file before it writes the new content.
     if (!text || isSkipped) continue
     const pod = staticPod(text, file, context)
@@ -99,7 +98,7 @@ function staticPod(text: string, file: string, context: Context): Result<Pod> {
   const manifest = read.value
   const [kind, version] = [textAt(manifest, "kind"), textAt(manifest, "apiVersion")]
   if (kind === "") return unreadable(`Object 'Kind' is missing in '${text}'`)
-  if (kind !== podKind.kind || (!context.firstRelease && version !== "v1"))
+  if (kind !== podKind.kind || version !== "v1")
     return unreadable(
       `no kind ${goQuote(kind)} is registered for version ${goQuote(version)} in scheme "pkg/api/legacyscheme/scheme.go:30"`,
     )

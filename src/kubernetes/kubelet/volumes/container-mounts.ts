@@ -6,7 +6,7 @@ import { expand } from "../environment/expansion.ts"
 import { fileSystem, normalizePath } from "../../../machine/containers/files/filesystem.ts"
 import type { Mount } from "../../../machine/containers/files/mounts.ts"
 import { isTree, type Files } from "../../../machine/containers/files/tree.ts"
-import { imageVolumeFiles, imageVolumesOf } from "./image-volumes.ts"
+import { imageVolumeFiles } from "./image-volumes.ts"
 import { directoryOf, linkAt, treeOf } from "./pod-volumes.ts"
 import { storedOwnership, storeOwnership } from "../../../machine/containers/files/ownership.ts"
 import { writingThrough } from "../../../machine/containers/files/remote-volumes.ts"
@@ -29,7 +29,7 @@ export function containerMounts(
     const subPath = subPathOf(volumeMount, env)
     if (!subPath.ok) return subPath
     if (!volume) continue
-    if (imageVolumesOf(context, pod).includes(volume)) {
+    if (volume.image) {
       const all = imageVolumeFiles(context, volume)
       const files = subPath.value === "" ? all : partOf(all, subPath.value)
       mounts.push({ type: "files", path: normalizePath(volumeMount.mountPath), readOnly: true, onDisk: true, files })

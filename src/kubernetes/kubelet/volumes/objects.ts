@@ -16,8 +16,8 @@ const syncTimeout = seconds(1)
  * The keys of the objects that the Pod references, such as "configmaps/NAMESPACE/NAME" or "persistentvolumes//NAME".
  * The PersistentVolumes bound to its claims, and their CSIDrivers, are included once they are known.
  */
-function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: Pod): readonly string[] {
-  const ephemeral = volumes.isEnabled ? (pod.spec.volumes ?? []).filter((volume) => volume.ephemeral) : []
+function keysOf({ pods }: Pick<KubeletState, "pods">, pod: Pod): readonly string[] {
+  const ephemeral = (pod.spec.volumes ?? []).filter((volume) => volume.ephemeral)
   const own = [
     ...referencesOf(pod),
     ...ephemeral.map(({ name }) => `persistentvolumeclaims/${ephemeralClaimName(pod, name)}`),
@@ -27,7 +27,7 @@ function keysOf({ pods, volumes }: Pick<KubeletState, "pods" | "volumes">, pod: 
     const name = (watched(key) as Claim | undefined)?.spec?.volumeName
     if (!name) return []
     const volumeKey = `persistentvolumes//${name}`
-    const driver = volumes.isEnabled && (watched(volumeKey) as Volume | undefined)?.spec?.csi?.driver
+    const driver = (watched(volumeKey) as Volume | undefined)?.spec?.csi?.driver
     return driver ? [volumeKey, `csidrivers//${driver}`] : [volumeKey]
   })
   return bound.length === 0 ? own : [...own, ...bound]

@@ -15,7 +15,6 @@ import type { KubeletState } from "../kubelet-state.ts"
 import { contentsOf, type Sources } from "./contents.ts"
 import { writingThrough } from "../../../machine/containers/files/remote-volumes.ts"
 import { appliesFsGroup, stageCsiVolume, stagingPathOf } from "./csi-volumes.ts"
-import { imageVolumesOf } from "./image-volumes.ts"
 import type { MountFailure } from "./state.ts"
 import { objectOf } from "./objects.ts"
 import { tokenOf } from "./tokens.ts"
@@ -57,7 +56,7 @@ function downwardApiContextOf({ config }: KubeletState, disk: Disk, pod: Pod): D
 export function mountVolumes(state: KubeletState, context: Context, pod: Pod): Mounted {
   const sources = sourcesFor(state, context, pod)
   const failures = (pod.spec.volumes ?? []).flatMap((volume) => {
-    const claim = state.volumes.isEnabled ? claimNameOf(pod, volume) : volume.persistentVolumeClaim?.claimName
+    const claim = claimNameOf(pod, volume)
     const result =
       claim === undefined ? mount(context, pod, volume, sources) : mountClaim(state, context, volume, claim, sources)
     const failure = typeof result === "string" ? setUpFailed(volume.name, result) : result
@@ -71,10 +70,9 @@ const setUpFailed = (volume: string, error: string): MountFailure => ({
 })
 
 function mount(context: Context, { metadata, spec }: Pod, volume: Volume, sources: Sources): string | undefined {
-  const { firstRelease } = context
   const { uid = "" } = metadata
   if (volume.hostPath) return checkHostPath(context, volume.hostPath)
-  if (volume.nfs && !firstRelease) return nfsError(uid, volume.name, volume.nfs)
+  if (volume.nfs) return nfsError(uid, volume.name, volume.nfs)
   const contents = contentsOf(volume, sources)
   if (contents?.ok === false) return contents.error
   if (contents) writeTree(context, treeOf(uid, volume), contents.value)
@@ -144,8 +142,8 @@ function mountClaim(
   if (volumeMode === "Block" && mounts.some((each) => each.name === source.name))
     return `volume ${source.name} has volumeMode Block, but is specified in volumeMounts`
   const { securityContext } = pod.spec
-  if (nfs && state.volumes.isEnabled) return setUpFailed(volumeName, nfsError(uid, volumeName, nfs))
-  if (csi && state.volumes.isEnabled) {
+  if (nfs) return setUpFailed(volumeName, nfsError(uid, volumeName, nfs))
+  if (csi) {
     const driver = object("csidrivers", csi.driver)
     if (!driver.ok) return driver.error
     const mount = {
@@ -214,10 +212,9 @@ const plugins: Readonly<Record<string, string>> = {
 }
 
 /** The Pod's volumes of types that the kubelet does not mount. Containers see an empty directory instead. */
-export function unsimulatedVolumes(context: Context, pod: Pod): readonly Volume[] {
-  const types = ["hostPath", ...Object.keys(plugins), ...(context.firstRelease ? [] : ["ephemeral", "nfs"])]
-  const images = imageVolumesOf(context, pod)
-  return (pod.spec.volumes ?? []).filter((volume) => !types.includes(typeOfVolume(volume)) && !images.includes(volume))
+export function unsimulatedVolumes(pod: Pod): readonly Volume[] {
+  const types = ["hostPath", ...Object.keys(plugins), "ephemeral", "nfs"]
+  return (pod.spec.volumes ?? []).filter((volume) => !types.includes(typeOfVolume(volume)) && !volume.image)
 }
 
 /** Where the volume is on the node's disk. */

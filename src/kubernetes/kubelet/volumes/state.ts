@@ -41,10 +41,6 @@ export interface CsiUse {
 }
 
 export interface VolumeManager {
-  /**
-   * False in clusters that keep the first Orrery release's behaviour (`Setup.firstRelease`), which have no CSI storage.
-   */
-  readonly isEnabled: boolean
   /** The CSI volumes that Pods need, keyed by "POD UID/VOLUME". */
   readonly uses: Table<string, CsiUse>
   /**
@@ -57,8 +53,7 @@ export interface VolumeManager {
   reportedDrivers: string | undefined
 }
 
-export const newVolumeManager = (isEnabled: boolean): VolumeManager => ({
-  isEnabled,
+export const newVolumeManager = (): VolumeManager => ({
   uses: new Table(),
   calls: new Table(),
   errors: new Table(),

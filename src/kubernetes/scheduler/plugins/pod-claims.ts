@@ -9,9 +9,9 @@ export const claimNamed = (snapshot: Snapshot, { metadata }: Pod, name: string):
     .list("persistentvolumeclaims")
     .find((claim) => claim.metadata.name === name && claim.metadata.namespace === metadata.namespace)
 
-/** The Pod's existing claims. Empty in cluster profile 1, which has only the VolumeBinding plugin. */
+/** The Pod's existing claims. */
 export const existingClaims = (snapshot: Snapshot, pod: Pod): readonly Claim[] =>
-  snapshot.firstRelease ? [] : allClaimsOf(pod).flatMap((name) => claimNamed(snapshot, pod, name) ?? [])
+  allClaimsOf(pod).flatMap((name) => claimNamed(snapshot, pod, name) ?? [])
 
 export const volumeOf = (snapshot: Snapshot, { spec }: Claim): Volume | undefined =>
   snapshot.list("persistentvolumes").find(({ metadata }) => metadata.name === spec?.volumeName)

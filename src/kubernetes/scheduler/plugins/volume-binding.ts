@@ -82,7 +82,7 @@ export const volumeBinding = plugin<PodVolumes & { readonly snapshot: Snapshot }
     const { waiting, why } = podVolumesOf(pod, snapshot)
     // A claim has its `volumeName` briefly before its phase becomes Bound. It is then no longer in `waiting` but counts
     // as `unbound`, so keep waiting.
-    return waiting.length === 0 && (snapshot.firstRelease || why !== unbound)
+    return waiting.length === 0 && why !== unbound
   },
   preBindError,
   wokenBy: [
@@ -95,31 +95,24 @@ function podVolumesOf(pod: Pod, snapshot: Snapshot): PodVolumes {
   const bound: (Volume | undefined)[] = []
   const waiting: Claim[] = []
   for (const source of pod.spec.volumes ?? []) {
-    const each = snapshot.firstRelease ? source.persistentVolumeClaim?.claimName : claimNameOf(pod, source)
+    const each = claimNameOf(pod, source)
     if (each === undefined) continue
     const claim = claimNamed(snapshot, pod, each)
-    const problem = whyUnusable(pod, each, claim, source.ephemeral !== undefined, snapshot)
+    const problem = whyUnusable(pod, each, claim, source.ephemeral !== undefined)
     if (!claim || problem) return { bound, waiting, why: reject(name, "UnschedulableAndUnresolvable", problem ?? "") }
     const volume = volumeOf(snapshot, claim)
-    const isNamed = !snapshot.firstRelease && claim.spec?.volumeName
-    if (claim.status?.phase === "Bound") bound.push(...(volume || !snapshot.firstRelease ? [volume] : []))
-    else if (waitsForConsumer(classOf(snapshot, claim)) && !isNamed) waiting.push(claim)
+    if (claim.status?.phase === "Bound") bound.push(volume)
+    else if (waitsForConsumer(classOf(snapshot, claim)) && !claim.spec?.volumeName) waiting.push(claim)
     else return { bound, waiting, why: unbound }
   }
   return { bound, waiting, why: undefined }
 }
 
-function whyUnusable(
-  pod: Pod,
-  claimName: string,
-  claim: Claim | undefined,
-  isEphemeral: boolean,
-  { firstRelease }: Snapshot,
-): string | undefined {
+function whyUnusable(pod: Pod, claimName: string, claim: Claim | undefined, isEphemeral: boolean): string | undefined {
   const subject = `persistentvolumeclaim "${claimName}"`
   if (!claim)
     return isEphemeral ? `waiting for ephemeral volume controller to create the ${subject}` : `${subject} not found`
-  if (!firstRelease && claim.status?.phase === "Lost")
+  if (claim.status?.phase === "Lost")
     return `${subject} bound to non-existent persistentvolume "${claim.spec?.volumeName}"`
   if (claim.metadata.deletionTimestamp) return `${subject} is being deleted`
   return isEphemeral ? whyNotOwned(pod, claim) : undefined
@@ -133,7 +126,7 @@ function canProvision(claim: Claim, node: Node, snapshot: Snapshot): boolean {
   const own = classOf(snapshot, claim)
   if (!own?.provisioner || own.provisioner === noProvisioner) return false
   const selected = selectedNodeOf(claim) ?? node.metadata.name
-  return snapshot.firstRelease || (selected === node.metadata.name && allowsTopology(own, node))
+  return selected === node.metadata.name && allowsTopology(own, node)
 }
 
 /**
@@ -141,7 +134,6 @@ function canProvision(claim: Claim, node: Node, snapshot: Snapshot): boolean {
  * elsewhere, or the provisioner may have given up on the node by removing the claim's selected-node annotation.
  */
 function preBindError(pod: Pod, nodeName: string, snapshot: Snapshot): string | undefined {
-  if (snapshot.firstRelease) return undefined
   const node = snapshot.node(nodeName)?.node
   if (!node) return `failed to get node "${nodeName}": node "${nodeName}" not found`
   const { bound, waiting } = podVolumesOf(pod, snapshot)

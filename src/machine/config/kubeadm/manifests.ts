@@ -20,8 +20,6 @@ export interface ManifestSettings {
   readonly node: NodeSettings
   /** etcd's `--initial-cluster`: the members' addresses by name. Defaults to this node alone. */
   readonly members?: Readonly<Record<string, string>>
-  /** If set, the manifest's command has only the flags with these names. */
-  readonly onlyFlags?: readonly string[]
 }
 
 export const imageOf = (
@@ -41,7 +39,6 @@ function manifestOf(component: Component, settings: ManifestSettings): JsonObjec
   const env = settings.cluster.extraEnvs?.[component] ?? []
   const volumes = withExtraVolumes(folders, settings.cluster.extraVolumes?.[component] ?? [])
   const args = Object.entries({ ...flags, ...settings.cluster.extraArgs?.[component] })
-    .filter(([flag]) => settings.onlyFlags?.includes(flag) ?? true)
     .toSorted(([a], [b]) => (a < b ? -1 : 1))
     .map(([flag, value]) => `--${flag}=${value}`)
   const container = {

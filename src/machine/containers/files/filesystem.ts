@@ -25,10 +25,7 @@ export interface FileSystem {
   readonly readLink?: (path: string) => string | undefined
   /** A file's size in bytes, regardless of read permission. Undefined if it does not exist. */
   size(path: string): number | undefined
-  /**
-   * File modes and owners. Absent in clusters that keep the first Orrery release's behaviour (profile 1), which do not
-   * store them.
-   */
+  /** File modes and owners. Absent until `guarded` wraps it. */
   readonly permissions?: Permissions
   /** The space on the file system that holds a path, if it is simulated. */
   readonly usage?: (path: string) => Usage | undefined

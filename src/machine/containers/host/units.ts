@@ -8,7 +8,6 @@ interface UnitFile {
   readonly description: string
   readonly docs: string
   readonly command: string
-  readonly dropIn?: string
 }
 
 const unitFiles: Readonly<Record<string, UnitFile>> = {
@@ -17,7 +16,6 @@ const unitFiles: Readonly<Record<string, UnitFile>> = {
     docs: "https://kubernetes.io/docs/",
     command:
       "/usr/bin/kubelet --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf --kubeconfig=/etc/kubernetes/kubelet.conf --config=/var/lib/kubelet/config.yaml",
-    dropIn: "10-kubeadm.conf",
   },
   etcd: { description: "etcd key-value store", docs: "https://etcd.io/docs/", command: "/usr/local/bin/etcd" },
   haproxy: {
@@ -96,7 +94,7 @@ export const pidOf = ({ id, life }: Pick<ProcessFacts, "id" | "life">): number =
 
 /** A process's command line. */
 export function commandOf({ name, config, parent }: ProcessFacts, context: Context): string {
-  const fromUnit = parent === undefined && !context.firstRelease ? commandLine(context, name) : undefined
+  const fromUnit = parent === undefined ? commandLine(context, name) : undefined
   if (fromUnit?.ok) return fromUnit.value.join(" ")
   const argv = isObject(config) && Array.isArray(config["argv"]) ? config["argv"].map(String) : []
   return parent === undefined ? unitFileOf(name).command : argv.join(" ") || name

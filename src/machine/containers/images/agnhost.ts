@@ -9,7 +9,7 @@ import { commandLineOf, flagsOf, isServerName, type ServerName } from "../progra
 /** The Go runtime exits with 2 on an unhandled SIGTERM. */
 const termCode = 2
 
-export const agnhostPause: Starter = (process) =>
+const agnhostPause: Starter = (process) =>
   serves(process, [], {
     termCode,
     greeting: "Paused\nSignals registered\n",
@@ -35,7 +35,7 @@ const serveHostname: Starter = (process) => {
 
 /** A setuid-root program that prints its effective user. The kernel ignores that bit under no_new_privs. */
 const noNewPrivs: Starter = (process) =>
-  ends(process, `Effective uid: ${process.security?.noNewPrivileges ? process.security.user.uid : 0}\n`, 0)
+  ends(process, `Effective uid: ${process.security.noNewPrivileges ? process.security.user.uid : 0}\n`, 0)
 
 /** The subcommands that keep running. The others are in programs/agnhost/tool.ts. */
 const servers: Readonly<Record<ServerName, Starter>> = {

@@ -42,7 +42,7 @@ const scratch: Image = {
 
 const baseOf = derived(({ from, declared }: ImageContent): FoundImage => {
   const reference = parseReference(from)
-  const found = "error" in reference ? undefined : findImage(reference, false, declared ? [declared] : [])
+  const found = "error" in reference ? undefined : findImage(reference, declared ? [declared] : [])
   return found?.type === "image" ? found : { type: "image", image: scratch }
 })
 

@@ -1,5 +1,5 @@
 import { expect, it, test } from "vitest"
-import { defaultTopology, readTopology, type Topology } from "../../../world/cluster/topology.ts"
+import { readTopology, type Topology } from "../../../world/cluster/topology.ts"
 import { runCase } from "../../../dev/testing/case-runner.ts"
 
 const shop = {
@@ -31,13 +31,4 @@ test.each([
   [[{ ...shop, files: { "../x": "" } }], "topology.images[0].files"],
 ])("rejects %j", (images, error) => {
   expect(readTopology({ images })).toEqual({ error: expect.stringContaining(error) as string })
-})
-
-it("keeps the images of profile 1", () => {
-  const session = `
-$ kubectl run typo --image=nginx:1.91; kubectl run cache --image=redis:7; kubectl run code --image=python
-run 30s
-$ kubectl get pods; kubectl exec cache -- redis-cli ping
-expect ^code .*(ErrImagePull|ImagePullBackOff).*\\ntypo +1/1 .*\\nPONG`
-  expect(runCase(session, { ...defaultTopology, profile: 1 })).toEqual([])
 })

@@ -22,12 +22,10 @@ function othersOf(process: ProcessConfig): Readonly<Record<string, string>> {
 
 /**
  * Whether this container is a member of the cluster's etcd: it has `--initial-cluster` or `--peer-trusted-ca-file`. The
- * second flag identifies kubeadm's etcd Pod even after the first has been removed. It counts only if `process.security`
- * is set, which it is not in clusters of the first Orrery release (profile 1).
+ * second flag identifies kubeadm's etcd Pod even after the first has been removed.
  */
 const isMember = (process: ProcessConfig): boolean =>
-  flagOf(process, "initial-cluster") !== undefined ||
-  (process.security !== undefined && flagOf(process, "peer-trusted-ca-file") !== undefined)
+  flagOf(process, "initial-cluster") !== undefined || flagOf(process, "peer-trusted-ca-file") !== undefined
 
 /**
  * The etcd image. A member of the cluster's etcd uses the host's data directory. Its snapshot interval is set by the

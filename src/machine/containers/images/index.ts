@@ -2,11 +2,9 @@ import { memoised } from "../../../core/base/memo.ts"
 import { absent, internalHost, invalidHosts, hasNoRegistry, windows } from "./absent.ts"
 import { images } from "./catalogue.ts"
 import type { DeclaredImage } from "./declared.ts"
-import { asInFirstRelease, existedInFirstRelease, hadTag } from "./first-release.ts"
 import type { Image } from "./image.ts"
 import { effectiveTag } from "../../../core/api/images/digests.ts"
 import { digestOf, parseReference, type Reference } from "../../../core/api/images/reference.ts"
-import type { StandInRule } from "../../../core/api/images/stand-in.ts"
 import { usualPorts } from "../../../core/api/images/usual-ports.ts"
 import { isMisspelling } from "./misspellings.ts"
 import { standIn as standInFor } from "./stand-in.ts"
@@ -16,7 +14,7 @@ export type Found =
   | {
       readonly type: "image"
       readonly image: Image
-      readonly standIn?: StandInRule
+      readonly standIn?: true
       readonly declared?: DeclaredImage
       /** Set if a Dockerfile built it. It is "incomplete" if the build assumed a step. */
       readonly build?: "complete" | "incomplete"
@@ -56,25 +54,18 @@ export const referenceOf = (name: string): Reference | undefined => {
 /**
  * Looks up an image. A repository that is in the catalogue, or that a lesson declares (`declarations`), has only its
  * listed tags. Docker Hub's `library/` has only the known repositories. Any other repository gets a generic placeholder
- * image (a stand-in). With `firstRelease`, the catalogue is that of the first Orrery release.
+ * image (a stand-in).
  */
-export function findImage(
-  reference: Reference,
-  firstRelease = false,
-  declarations: readonly DeclaredImage[] = [],
-): Found {
+export function findImage(reference: Reference, declarations: readonly DeclaredImage[] = []): Found {
   const siblings = declarations.filter(({ name }) => referenceOf(name)?.repository === reference.repository)
   const declared = siblings.find(({ name }) => {
     const full = referenceOf(name)?.full ?? ""
     return full === reference.full || digestOf(full) === reference.digest
   })
   const from = declared && referenceOf(declared.from)
-  const base = from && described(from, firstRelease)
+  const base = from && described(from)
   if (declared && base?.type === "image") return { type: "image", image: build(base.image, declared), declared }
-  return (
-    described(reference, firstRelease) ??
-    (siblings.length > 0 ? { type: "no tag" } : undescribed(reference, firstRelease))
-  )
+  return described(reference) ?? (siblings.length > 0 ? { type: "no tag" } : undescribed(reference))
 }
 
 function build(base: Image, declared: DeclaredImage): Image {
@@ -100,38 +91,30 @@ const entriesFor = memoised((given) => {
 export const isDescribed = (repository: string): boolean =>
   entriesFor(repository).some(({ hasOtherTags }) => !hasOtherTags)
 
-function described(reference: Reference, firstRelease: boolean): Found | undefined {
+function described(reference: Reference): Found | undefined {
   const { repository } = reference
-  const known = firstRelease
-    ? entriesFor(repository).filter((each) => each.repository === repository && existedInFirstRelease(each))
-    : entriesFor(repository)
+  const known = entriesFor(repository)
   if (known.length === 0) return undefined
   const tag = effectiveTag(reference)
-  const found = known.find((each) => tag === "" || (firstRelease ? hadTag(each, tag) : each.tags.test(tag)))
+  const found = known.find((each) => tag === "" || each.tags.test(tag))
   if (!found) return isDescribed(repository) ? { type: "no tag" } : undefined
-  const image = found.at?.(tag) ?? found
-  return { type: "image", image: firstRelease ? asInFirstRelease(image) : image }
+  return { type: "image", image: found.at?.(tag) ?? found }
 }
 
-function undescribed({ host, repository }: Reference, firstRelease: boolean): Found {
+function undescribed({ host, repository }: Reference): Found {
   if (host === internalHost) return { type: "no tag" }
   if (hasNoRegistry(host)) return { type: "no registry" }
   if (windows.test(repository)) return { type: "no platform" }
-  const isUnknownOfficial = repository.startsWith("docker.io/library/") && (firstRelease || !(repository in usualPorts))
-  if (
-    isUnknownOfficial ||
-    absent.test(repository) ||
-    (!firstRelease && (invalidHosts.test(repository) || isMisspelling(repository)))
-  )
+  const isUnknownOfficial = repository.startsWith("docker.io/library/") && !(repository in usualPorts)
+  if (isUnknownOfficial || absent.test(repository) || invalidHosts.test(repository) || isMisspelling(repository))
     return { type: "no repository" }
-  const rule = firstRelease ? "declared ports" : "assumed ports"
-  return { type: "image", image: standInFor(repository, rule), standIn: rule }
+  return { type: "image", image: standInFor(repository), standIn: true }
 }
 
 /** Whether this image is neither simulated nor declared, and would be replaced by a stand-in. */
 export function standIn(image: string, declarations: readonly DeclaredImage[] = []): boolean {
   const reference = referenceOf(image)
-  const found = reference && findImage(reference, false, declarations)
+  const found = reference && findImage(reference, declarations)
   return found?.type === "image" && found.standIn !== undefined
 }
 
@@ -139,16 +122,13 @@ export function standIn(image: string, declarations: readonly DeclaredImage[] = 
  * The first error in a list of image declarations, prefixed with the declaration's index. Undefined if the list is
  * valid.
  */
-export function problemOfDeclarations(
-  declarations: readonly DeclaredImage[],
-  firstRelease: boolean,
-): string | undefined {
+export function problemOfDeclarations(declarations: readonly DeclaredImage[]): string | undefined {
   const names = declarations.map(({ name }) => referenceOf(name)?.full)
   for (const [index, { name, from }] of declarations.entries()) {
     const base = referenceOf(from)
     if (names[index] === undefined) return `[${index}].name: "${name}" is not a valid image name`
     if (names.indexOf(names[index]) < index) return `[${index}].name: "${name}" is declared twice`
-    if (!base || described(base, firstRelease)?.type !== "image")
+    if (!base || described(base)?.type !== "image")
       return `[${index}].from: "${from}" is not a simulated image; use one such as busybox:1.37 or orrery.dev/server:1`
   }
   return undefined

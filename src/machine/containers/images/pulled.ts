@@ -6,7 +6,7 @@ import { parseReference } from "../../../core/api/images/reference.ts"
 
 /** Looks up a pulled image on this node. A declaration, or the content of a pushed image, is stored by the pull. */
 export function pulledImage(
-  { disk, firstRelease }: Pick<Context, "disk" | "firstRelease">,
+  { disk }: Pick<Context, "disk">,
   name: string,
   runtime = kubeletRuntime(disk),
 ): Extract<Found, { type: "image" }> | undefined {
@@ -14,6 +14,6 @@ export function pulledImage(
   if ("error" in reference) return undefined
   const { declared, content } = imageIn(disk, reference.full, runtime) ?? {}
   if (content) return imageOfContent(content)
-  const found = findImage(reference, firstRelease, declared ? [declared] : [])
+  const found = findImage(reference, declared ? [declared] : [])
   return found.type === "image" ? found : undefined
 }

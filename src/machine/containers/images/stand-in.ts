@@ -1,12 +1,6 @@
 import { baseName } from "../../../core/base/base-name.ts"
 import { assumedToFinish } from "../../../core/api/images/assumptions.ts"
-import {
-  assumedPorts,
-  noExpectations,
-  portsInVariables,
-  type AssumedPorts,
-  type StandInRule,
-} from "../../../core/api/images/stand-in.ts"
+import { assumedPorts, noExpectations, portsInVariables, type AssumedPorts } from "../../../core/api/images/stand-in.ts"
 import { behaviourText, standInSettings } from "../../../core/api/images/stand-in-settings.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { isCommand } from "../programs/commands/index.ts"
@@ -24,24 +18,22 @@ const noteOf = (assumption: string): string =>
   `Orrery: this image is not simulated. A placeholder runs instead, and ${assumption}.\n`
 
 /** An image outside the catalogue. It runs the command if the shell has it, and otherwise a placeholder. */
-export const standIn = (repository: string, rule: StandInRule): Image => ({
+export const standIn = (repository: string): Image => ({
   repository,
   tags: /^.+$/,
   sizeBytes: 50_000_000,
   // Without an entrypoint, a container's args are run as its command.
-  entrypoint: rule === "declared ports" ? [placeholderPath] : [],
-  cmd: rule === "declared ports" ? [] : [placeholderPath],
+  entrypoint: [],
+  cmd: [placeholderPath],
   commands: true,
-  extra: rule === "declared ports" ? [] : ["curl", "kubectl"],
-  own: (process) => assumedProgram(repository, rule, process),
+  extra: ["curl", "kubectl"],
+  own: (process) => assumedProgram(repository, process),
 })
 
-function assumedProgram(repository: string, rule: StandInRule, process: ProcessConfig): Launch | undefined {
+function assumedProgram(repository: string, process: ProcessConfig): Launch | undefined {
   const [file = ""] = process.argv
   if (isCommand(file) || isListed(withInstalledPrograms(process), file)) return undefined
-  return process.isBuildStep
-    ? { type: "run", program: "shell", config: process }
-    : placeholder(repository, rule, process)
+  return process.isBuildStep ? { type: "run", program: "shell", config: process } : placeholder(repository, process)
 }
 
 const redisNotice =
@@ -63,11 +55,11 @@ export const builtPrograms =
   (process) =>
     base.own(process) ??
     installedServer(process) ??
-    (process.standIn || process.argv[0] === placeholderPath ? assumedProgram("", "assumed ports", process) : undefined)
+    (process.standIn || process.argv[0] === placeholderPath ? assumedProgram("", process) : undefined)
 
-function placeholder(repository: string, rule: StandInRule, process: ProcessConfig): Launch {
+function placeholder(repository: string, process: ProcessConfig): Launch {
   const expected = process.standIn ?? process.fallback ?? noExpectations
-  const settings = standInSettings(rule === "declared ports" ? {} : process.env)
+  const settings = standInSettings(process.env)
   const startMicros = seconds(settings.startSeconds ?? 0)
   const noticeOf = (assumed: string): string =>
     noteOf([behaviourText(settings, expected.finishes, assumed), ...settings.problems].join(". "))
@@ -75,13 +67,11 @@ function placeholder(repository: string, rule: StandInRule, process: ProcessConf
     return ends(process, noticeOf(assumedToFinish), settings.exitCode ?? 0, startMicros + workMicros)
   const ports: AssumedPorts = settings.ports
     ? { required: settings.ports, optional: [], text: "" }
-    : assumedPorts(repository, process.ports, rule, expected)
+    : assumedPorts(repository, process.ports, expected)
   const { required, optional, isAny = false, text } = ports
-  const named = rule === "declared ports" || isAny || settings.ports ? [] : portsInVariables(process.env)
+  const named = isAny || settings.ports ? [] : portsInVariables(process.env)
   const others = [...new Set(named)].filter((port) => !required.includes(port) && !optional.includes(port))
   const greeting = noticeOf([text, ...others.map((port) => `port ${port}, which a variable names`)].join(" and "))
-  const page = `${repository} (stand-in)\n${greeting}`
-  if (rule === "declared ports") return serves(process, required, { otherwise: page, greeting, health: true })
   const config: PlaceholderConfig = {
     ...process,
     standIn: expected,

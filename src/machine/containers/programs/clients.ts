@@ -6,7 +6,6 @@ import { retryOpen } from "../../net/exchange.ts"
 import { call, hangUp, receive, stream, upload } from "../../net/rpc.ts"
 import { dial, noSockets } from "../../net/sockets.ts"
 import { ownAddress } from "../../net/host-network.ts"
-import { hasPodRules } from "../../net/rules.ts"
 import { completeCommand, writeCommandOutput } from "../../processes/lifecycle.ts"
 import { done } from "../../shell/commands/contract.ts"
 import { isStdinPath, withDescriptors } from "../../shell/index.ts"
@@ -217,12 +216,9 @@ function perform(
       // Each result has advanced the count once, so that its duplicates are ignored.
       const count = request.type === "question" && request.continues ? known.count - 1 : known.count + 1
       clients.calls.set(flow, Object.freeze({ ...known, count }))
-      // In clusters that keep the first release's behaviour, a ping leaves from the node's address, as their stored
-      // recordings expect, unless a network fault between Pods is in force.
-      const isFromNode = request.type === "echo" && context.firstRelease && !hasPodRules(context)
       const isLoopback = request.type === "echo" && request.address.startsWith("127.")
       const sent = isLoopback ? { ...request, address: config.address } : request
-      sendNetworkRequest(context, `client/${flow}`, idOf(flow, count), sent, isFromNode ? undefined : config.address)
+      sendNetworkRequest(context, `client/${flow}`, idOf(flow, count), sent, config.address)
       return "later"
     }
     default:

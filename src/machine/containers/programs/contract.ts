@@ -62,14 +62,14 @@ export type ProcessConfig = {
   readonly files: Readonly<Record<string, string>>
   /** Set if its standard input is open for attached clients. */
   readonly reads?: StandardInput
-  readonly security?: ProcessSecurity
+  readonly security: ProcessSecurity
   /** Set if it shares the PID namespace of its Pod, of another container or of the node. */
   readonly pidNamespace?: PidNamespace
   /** Set if the image's entrypoint script started it. */
   readonly viaEntrypoint?: true
   /** Set if GNU's `timeout` started it: when its time is up. From then on, the container's exit code is timeout's. */
   readonly timesOutAt?: Micros
-  /** Set if its image is not simulated, except in profile 1. */
+  /** Set if its image is not simulated. */
   readonly standIn?: Expectations
   /** Set if a Dockerfile built its image. If its program needs something that is not simulated, it becomes a stand-in. */
   readonly fallback?: Expectations
@@ -239,7 +239,9 @@ export function exitWith(
   context.exit(code)
 }
 
-type FileConfig = Pick<ProcessConfig, "container" | "mounts" | "files" | "security" | "pidNamespace">
+/** `security` is absent for a program that runs on the machine itself. */
+type FileConfig = Pick<ProcessConfig, "container" | "mounts" | "files" | "pidNamespace"> &
+  Partial<Pick<ProcessConfig, "security">>
 
 export const viewOf = (
   context: Context,
@@ -271,9 +273,7 @@ export const viewOf = (
 export function filesOf(context: Context, process: FileConfig): FileSystem {
   const view = viewOf(context, process)
   const files = process.security ? guarded(fileSystem(view), view, process.security) : fileSystem(view)
-  const own = context.firstRelease
-    ? withLinks(files)
-    : withVolumeFaults(withLinks(metered(files, context, process)), context, process)
+  const own = withVolumeFaults(withLinks(metered(files, context, process)), context, process)
   return process.pidNamespace ? withProcessRoots(own, (pid) => rootOf(context, process, pid)) : own
 }
 

@@ -70,7 +70,7 @@ export function hostOf(table: ContainerProcesses, context: Context, config: Proc
     timeoutCode: hasBusyBox(config) ? signalExit : gnuTimeoutExit,
     // A container that may mount has other files after it has done so.
     files: (directory) =>
-      withWorkingDirectory((files = (!config.security?.privileged && files) || filesOf(context, config)), directory),
+      withWorkingDirectory((files = (!config.security.privileged && files) || filesOf(context, config)), directory),
     startCommand(id, argv, ctx) {
       if (argv[0] !== "killall5" || !hasKill(config, "killall5")) return startCommand(host, id, argv, ctx)
       return mainPidOf(config) === initPid

@@ -64,7 +64,7 @@ export function withProgramFiles(
   ctx: CommandContext,
 ): CommandContext {
   const { security } = config
-  if (!security || !fileCommands.has(baseName(file))) return ctx
+  if (!fileCommands.has(baseName(file))) return ctx
   const paths = args
     .map((arg) => normalizePath(arg.startsWith("/") ? arg : `${ctx.directory}/${arg}`))
     .filter((path) => !(path in config.files) && pathsOf(config, baseName(path)).includes(path))

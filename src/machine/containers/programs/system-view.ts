@@ -20,7 +20,7 @@ export function systemViewOf(host: ContainerHost, self: number): Omit<System, "f
   return {
     context,
     processes: () => [...ownProcesses(host, self), ...otherProcesses(host)].toSorted((a, b) => a.pid - b.pid),
-    podAddress: security?.hostNetwork ? undefined : address,
+    podAddress: security.hostNetwork ? undefined : address,
     container: { security, commandPorts: new Map(ports) },
   }
 }
@@ -42,7 +42,7 @@ const listed = (pid: number, uid: number, argv: readonly string[]): ListedProces
 
 function ownProcesses(host: ContainerHost, self: number): readonly ListedProcess[] {
   const { table, config, context } = host
-  const [main, uid] = [mainPidOf(config), config.security?.user.uid ?? 0]
+  const [main, uid] = [mainPidOf(config), config.security.user.uid]
   // A server is the main process and is not in the table.
   const byPid = new Map(table.active.has(main) ? [] : [[main, listed(main, uid, config.argv)]])
   for (const [id, process] of table.active.entries()) {
@@ -62,7 +62,7 @@ function otherProcesses({ config, context }: ContainerHost): readonly ListedProc
   return [
     ...(pidNamespace?.hasPause ? [listed(initPid, pauseUser, ["/pause"])] : []),
     ...(pidNamespace?.hasInit
-      ? [listed(initPid, config.security?.user.uid ?? 0, ["/sbin/docker-init", "--", ...config.argv])]
+      ? [listed(initPid, config.security.user.uid, ["/sbin/docker-init", "--", ...config.argv])]
       : []),
     ...neighboursOf(context, config).map(({ pid, uid, argv, actor }) => ({ ...listed(pid, uid, argv), actor })),
   ]

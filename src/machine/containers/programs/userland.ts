@@ -5,7 +5,7 @@ import { done, type CommandExit } from "../../shell/commands/contract.ts"
 export type SystemName = "alpine" | "busybox" | "debian" | "rhel" | "ubuntu"
 
 export interface Userland {
-  /** Absent for stand-ins and in profile 1, where an image with a shell has every basic command. */
+  /** Absent for stand-ins, where an image with a shell has every basic command. */
   readonly system?: SystemName
   /** The programs that the image adds to its system: their names, or their paths if they are not in PATH. */
   readonly extra?: readonly string[]

@@ -11,7 +11,7 @@ export function utsNamespaceOf(
 ): Pick<ContainerCommandContext, "hostName" | "setHostName"> {
   const original = process.files["/etc/hostname"]?.trim() ?? ""
   const pod = cgroupOf(disk, process.container)?.uid
-  if (pod === undefined || process.security?.hostNetwork) return { hostName: original }
+  if (pod === undefined || process.security.hostNetwork) return { hostName: original }
   return {
     hostName: (disk.read(hostNameKey(pod)) as string | undefined) ?? original,
     setHostName: (name) => disk.write(hostNameKey(pod), name),

@@ -1,7 +1,6 @@
 import type { ImageContent } from "../images/content-types.ts"
 import type { DeclaredImage } from "../images/declared.ts"
 import type { Missing } from "../images/index.ts"
-import type { StandInRule } from "../../../core/api/images/stand-in.ts"
 import type { Credentials } from "./credentials.ts"
 
 export const registryPort = 443
@@ -26,7 +25,7 @@ export interface PushRequest {
 
 export interface Manifest {
   readonly sizeBytes: number
-  readonly standIn?: StandInRule
+  readonly standIn?: true
   readonly declared?: DeclaredImage
   /** Set for an image that was pushed. */
   readonly content?: ImageContent

@@ -99,14 +99,14 @@ function onRequest(state: RegistryState, context: Context, handle: Handle, reque
 
 function answer(
   { declared, withheld }: RegistryState,
-  { disk, firstRelease }: Context,
+  { disk }: Context,
   request: Exclude<RegistryRequest, { type: "layers" }>,
 ): RegistryResponse | PushResponse | LoginResponse {
   const data = { disk, declared }
   switch (request.type) {
     case "manifest":
       if (withheld.includes(fullName(request.reference))) return { type: "no tag" }
-      return manifestFor(data, request.reference, request.credentials ?? [], firstRelease)
+      return manifestFor(data, request.reference, request.credentials ?? [])
     case "login":
       if (hasNoRegistry(request.host)) return { type: "no registry" }
       return { type: logIn(data, request.host, request.credentials) ? "accepted" : "bad credentials" }

@@ -33,23 +33,18 @@ export const pushedTags = (disk: ReadableDisk): readonly (readonly [name: string
 
 export const reserve = (disk: Disk, repository: string): void => disk.write(reservedKey(repository), true)
 
-export function manifestFor(
-  data: RegistryData,
-  name: string,
-  credentials: readonly Credentials[],
-  firstRelease: boolean,
-): RegistryResponse {
+export function manifestFor(data: RegistryData, name: string, credentials: readonly Credentials[]): RegistryResponse {
   const reference = referenceOf(name)
   if (!reference) return { type: "no repository" }
   const access = authorizePull(data, reference, credentials)
   if (access === "no credentials" || access === "bad credentials") return { type: access }
-  const response = lookUp(data, reference, firstRelease)
+  const response = lookUp(data, reference)
   return response.type === "manifest" && access !== "public"
     ? { ...response, accepted: hashOfCredentials(access) }
     : response
 }
 
-function lookUp({ disk, declared }: RegistryData, reference: Reference, firstRelease: boolean): RegistryResponse {
+function lookUp({ disk, declared }: RegistryData, reference: Reference): RegistryResponse {
   const { repository } = reference
   const digest = reference.digest || ((disk.read(tagKey(reference)) as string | undefined) ?? "")
   const content = disk.read(manifestKey(repository, digest)) as ImageContent | undefined
@@ -59,10 +54,10 @@ function lookUp({ disk, declared }: RegistryData, reference: Reference, firstRel
       type: "manifest",
       sizeBytes: downloadBytes(content),
       content,
-      ...(isStandIn && { standIn: "assumed ports" }),
+      ...(isStandIn && { standIn: true }),
     }
   }
-  const found = findImage(reference, firstRelease, declared)
+  const found = findImage(reference, declared)
   const isReal = found.type === "image" && !found.standIn
   if (!isReal && manifestsOf(disk, repository).length > 0) return { type: "no tag" }
   if (found.type !== "image") return found

@@ -1,5 +1,5 @@
 // The control groups of a node's containers. They are kernel memory, kept on the simulated disk so that every process of
-// the node can read them. Clusters of profile 1 have none, and enforce no limits.
+// the node can read them.
 import { memoised } from "../../../core/base/memo.ts"
 import { prefixEnd } from "../../../core/base/table.ts"
 import type { Micros } from "../../../core/base/time.ts"

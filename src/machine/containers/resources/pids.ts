@@ -16,7 +16,7 @@ export const pidsOf = ({ loads }: Cgroup): number => 1 + sumOf(Object.values(loa
 export const availablePids = (node: NodeResources, groups: readonly Cgroup[]): number =>
   Math.max(0, pidCapacity(node) - systemPids - sumOf(groups, pidsOf))
 
-/** Whether the node has enough free process IDs. In profile 1 they are not counted. */
+/** Whether the node has enough free process IDs. Without a kubelet, they are not counted. */
 export function canFork(disk: Disk, processes: number): boolean {
   const node = nodeResourcesOf(disk)
   return !node || processes <= availablePids(node, cgroupsOf(disk))

@@ -30,8 +30,8 @@ export const containerd: Program<RuntimeState> = {
   handle: handleRuntimeEvent,
 }
 
-export function configurationOf({ disk, firstRelease }: Context): string {
-  const text = firstRelease ? undefined : disk.read(containerdConfigPath)
+export function configurationOf({ disk }: Context): string {
+  const text = disk.read(containerdConfigPath)
   return typeof text === "string" ? text : ""
 }
 

@@ -101,13 +101,13 @@ export function startContainer(
   const container = containers.find((each) => each.id === id)
   const found = pulledImage(context, container?.image ?? "", state.name)
   if (!container || !found) return `container "${id}" in namespace "k8s.io": not found`
-  const standIn = (found.standIn === "assumed ports" || found.build === "incomplete") && requested.expectations
+  const standIn = (found.standIn || found.build === "incomplete") && requested.expectations
   const fallback = found.build === "complete" && requested.expectations
   const { sharesPids } = requested
   const target = containers.find(({ name }) => name === sharesPids?.target)
   const pid = allocatePid(context.disk)
   const pidNamespaceOf = sharesPids && (target ?? sandboxes[0])?.pid
-  const profile = requested.security?.seccomp
+  const profile = requested.security.seccomp
   const filter = typeof profile === "object" ? loadProfile(context.disk, profile.file) : undefined
   if (filter?.ok === false) return filter.error
   const process = {
@@ -154,10 +154,10 @@ export function startContainer(
     const applied = {
       pid,
       ...(pidNamespaceOf !== undefined && { pidNamespaceOf }),
-      ...(process.security?.privileged && { privileged: true as const }),
+      ...(process.security.privileged && { privileged: true as const }),
       ...(resources ? { resources: resources.requirements } : {}),
       ...(resources?.podLimits && { podLimits: resources.podLimits }),
-      ...(process.security ? { user: process.security.user } : {}),
+      user: process.security.user,
     }
     change(state, context, { uid, id }, { state: "running", process: actor, startedAt: context.now, ...applied })
     return undefined
@@ -204,10 +204,10 @@ const processOf = (
     mounts,
     commands: image.commands,
     extra: image.extra ?? [],
-    ...(security && image.system ? { system: image.system } : {}),
-    files: { ...image.files, ...files, ...(security?.privileged && { [nodeDisk]: "" }) },
+    ...(image.system ? { system: image.system } : {}),
+    files: { ...image.files, ...files, ...(security.privileged && { [nodeDisk]: "" }) },
     ...(reads ? { reads } : {}),
-    ...(security ? { security: resolveSecurity(security, image, filter) } : {}),
+    security: resolveSecurity(security, image, filter),
   })
 
 /** Changes the requests and limits of running containers. */

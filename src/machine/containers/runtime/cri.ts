@@ -57,7 +57,7 @@ export interface NewProcess {
   readonly sharesPids?: { readonly target?: string; readonly withNode?: true }
   /** Not part of the real CRI: `docker run --init`. */
   readonly hasInit?: true
-  readonly security?: SecurityRequest
+  readonly security: SecurityRequest
   readonly resources?: AppliedResources
 }
 

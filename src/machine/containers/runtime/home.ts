@@ -4,7 +4,7 @@ import type { ProcessConfig } from "../programs/contract.ts"
 export function withHome(process: ProcessConfig): ProcessConfig {
   const { env, files, security } = process
   if (env["HOME"]) return process
-  const uid = security?.user.uid ?? 0
+  const uid = security.user.uid
   const accounts = (files["/etc/passwd"] ?? "").split("\n").map((line) => line.split(":"))
   const home = accounts.find((fields) => fields[2] === String(uid))?.[5] ?? (uid === 0 ? "/root" : "/")
   return { ...process, env: { ...env, HOME: home } }

@@ -101,7 +101,7 @@ export function store(state: RuntimeState, context: Context, uid: string, fields
 
 export function digestOfManifest(full: string, { content, standIn, declared }: Manifest): string {
   if (content) return manifestDigestOf(content)
-  if (standIn) return standInDigest(full, standIn)
+  if (standIn) return standInDigest(full)
   return digestOfName((declared && referenceOf(declared.name)?.full) ?? full)
 }
 

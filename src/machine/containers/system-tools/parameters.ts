@@ -6,15 +6,15 @@ import type { System } from "./system.ts"
 
 export function visibleParameters({ context, container }: System): ReadonlyMap<string, string> {
   const kernel = hostKernelOf(context)
-  if (container?.security) return podParameters(container.security, kernel)
+  if (container) return podParameters(container.security, kernel)
   return kernel ? parametersOf(kernel) : new Map()
 }
 
 /** Returns the error of writing the parameter's file. Only a privileged container may write below /proc/sys. */
 export function setParameter({ context, container, files }: System, name: string, value: string): string | undefined {
-  if (container && !container.security?.privileged) return "Read-only file system"
-  if (container ? container.security?.user.uid : files.permissions?.user.uid) return "Permission denied"
-  if (container?.security && !sharesParameter(container.security, name))
+  if (container && !container.security.privileged) return "Read-only file system"
+  if (container ? container.security.user.uid : files.permissions?.user.uid) return "Permission denied"
+  if (container && !sharesParameter(container.security, name))
     return "privileged mode permits this, but changing a running Pod's own parameters is not simulated"
   const kernel = hostKernelOf(context)
   const next = kernel ? withParameter(kernel, name, value) : noSuchFile

@@ -34,7 +34,7 @@ export interface System {
   readonly podAddress?: string | undefined
   /** Absent on a node. */
   readonly container?: {
-    readonly security: ProcessSecurity | undefined
+    readonly security: ProcessSecurity
     /** The ports that commands such as `nc -l` have opened: the command's PID, or null once it has ended. */
     readonly commandPorts: ReadonlyMap<number, number | null>
   }

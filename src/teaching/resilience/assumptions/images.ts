@@ -129,7 +129,7 @@ function assumeBehavior(it: Preparation, workload: Workload, draft: Draft, image
   })
   if (expected.finishes) return
   const repository = referenceOf(container.image ?? "")?.repository ?? ""
-  const { required, optional, isAny } = assumedPorts(repository, declaredPortsOf(container), "assumed ports", expected)
+  const { required, optional, isAny } = assumedPorts(repository, declaredPortsOf(container), expected)
   const ports = [...required, ...optional]
   const isProbed = probesOf(container).length > 0
   const where = isAny ? "whichever port it is asked on" : `${ports.length === 1 ? "port" : "ports"} ${ports.join(", ")}`

@@ -48,10 +48,7 @@ const zoneRemovals = (t: Text, zones: readonly Zone[]): readonly Action[] =>
       run: () => confirmRemoval({ type: "zone", name: zone }),
     }))
 
-/**
- * The actions that install each add-on whose manifest is on the simulated laptop. Clusters of the first Orrery release
- * (profile 1) have no such manifests.
- */
+/** The actions that install each add-on whose manifest is on the simulated laptop. */
 const addonActions = (t: Text): readonly Action[] =>
   addonNames
     .filter((name) => can("installAddons") && world.getState().files.has(addonPath(name)))

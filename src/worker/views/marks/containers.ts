@@ -18,7 +18,7 @@ export function runningContainers(pod: Pod, machine: Machine): readonly RunningC
     if (record?.process === undefined) return []
     const process = machine.host.actors.find((actor) => actor?.id === record.process)
     const { env, mounts, files = {}, security } = (process?.config ?? {}) as Partial<ProcessConfig>
-    return env && mounts ? [{ id: record.id, spec, env, mounts, files, ...(security && { security }) }] : []
+    return env && mounts && security ? [{ id: record.id, spec, env, mounts, files, security }] : []
   })
 }
 

@@ -47,7 +47,7 @@ function dnsReadings({ files }: RunningContainer): readonly Reading[] {
 
 /** Each line has the riskiest value of all containers, so that a hardened sidecar cannot hide one that runs as root. */
 function securityReadings(containers: readonly RunningContainer[]): readonly Reading[] {
-  const settings = containers.flatMap(({ security }) => security ?? [])
+  const settings = containers.map(({ security }) => security)
   if (settings.length === 0) return []
   const users = new Set(settings.map(({ user }) => user.uid))
   const capabilities = Math.max(...settings.map((security) => boundingSet(security).length))

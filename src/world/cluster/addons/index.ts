@@ -4,8 +4,7 @@ import { kubeProxy, kubeProxyImage } from "./kube-proxy.ts"
 import { kindnet, kindnetImage } from "./kindnet.ts"
 
 /**
- * The add-ons that clusters of every profile start with, in creation order. Profile 1, that of the first Orrery
- * release, has only these; what later profiles add goes into `profiles.ts`. `endpoint` is the API server's address, and
+ * The add-ons that clusters of every profile start with, in creation order. `endpoint` is the API server's address, and
  * `clusterCidr` is the Pod CIDR.
  */
 export const addonsFor = (endpoint: string, clusterCidr: string): readonly JsonObject[] => [

@@ -3,7 +3,7 @@ import type { Files, NodeSettings } from "../../../machine/config/kubeadm/settin
 import { pkiDirectory } from "../../../machine/config/kubeadm/settings.ts"
 import { defaultDataDirectory, newDataDirectory } from "../../../kubernetes/etcd/data-files.ts"
 import { clusterIdOf, type Member, memberId, membershipOf } from "../../../kubernetes/etcd/membership.ts"
-import { emptyMvcc } from "../../../kubernetes/etcd/mvcc.ts"
+import { emptyMvcc, type MvccState } from "../../../kubernetes/etcd/mvcc.ts"
 import { etcdPort } from "../../../kubernetes/etcd/protocol.ts"
 import { peerPort } from "../../../kubernetes/etcd/raft/messages.ts"
 import type { Topology } from "../topology.ts"
@@ -23,10 +23,21 @@ export const externalMembers = ({ etcdTopology, etcd }: Topology): readonly Node
  * The data directory of a stacked member after `kubeadm init` and `kubeadm join --control-plane` have run. Its manifest
  * lists only the members that existed when it joined, so the full membership is in here.
  */
-export function joinedDataDirectory(nodes: readonly NodeSettings[], own: NodeSettings): Files {
-  const idOf = (node: NodeSettings): string => memberId(peerUrlOf(node), node === nodes[0] ? clusterToken : "joined")
-  const members = nodes.map((node): Member => ({
-    id: idOf(node),
+export const joinedDataDirectory = (nodes: readonly NodeSettings[], own: NodeSettings): Files =>
+  dataDirectory(nodes, own, joinedIds(nodes), emptyMvcc())
+
+export const joinedIds = (nodes: readonly NodeSettings[]): readonly string[] =>
+  nodes.map((node, i) => memberId(peerUrlOf(node), i === 0 ? clusterToken : "joined"))
+
+/** The data directory of the member `own`. `ids` has the member ID of each node. */
+export function dataDirectory(
+  nodes: readonly NodeSettings[],
+  own: NodeSettings,
+  ids: readonly string[],
+  store: MvccState,
+): Files {
+  const members = nodes.map((node, i): Member => ({
+    id: ids[i] ?? "",
     name: node.name,
     peerUrl: peerUrlOf(node),
     clientUrl: clientUrlOf(node),
@@ -36,7 +47,7 @@ export function joinedDataDirectory(nodes: readonly NodeSettings[], own: NodeSet
     id: members.find(({ name }) => name === own.name)?.id ?? "",
     clusterId: clusterIdOf(members),
   }
-  return newDataDirectory(defaultDataDirectory, identity, { store: emptyMvcc(), membership: membershipOf(members) })
+  return newDataDirectory(defaultDataDirectory, identity, { store, membership: membershipOf(members) })
 }
 
 /** The systemd unit of an external member. */

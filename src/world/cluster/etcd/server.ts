@@ -1,7 +1,7 @@
 // etcd as a process of a cluster: its flags, certificates, log and health endpoints, and `kubectl exec`.
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { textAt } from "../../../core/base/json-path.ts"
-import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
 import { StartupError } from "../../../machine/config/startup.ts"
 import { noteError } from "../../../machine/containers/programs/startup.ts"
 import {
@@ -23,7 +23,7 @@ import { type Executions, forwardExec } from "./exec.ts"
 import { type Launch, print, printLog } from "./launch.ts"
 import { type EtcdSettings, readSettings, readTls } from "./settings.ts"
 
-/** `settings` is absent in profile 1 and where init runs the whole control plane: then etcd reads no files and writes no log. */
+/** `settings` is absent where init runs the whole control plane: then etcd reads no files and writes no log. */
 type ServerState = MemberState & Executions & { process?: Launch; settings?: EtcdSettings }
 
 const usageErrorCode = 2
@@ -38,11 +38,7 @@ export const etcdServer: Program = { name: etcd.name, start, handle }
 function start(context: Context, config: Json): object {
   const { container, service } = isObject(config) ? config : {}
   const process = container === undefined ? undefined : (config as ProcessConfig)
-  if (service || (process && !context.firstRelease)) return startWithFlags(context, process)
-  if (!process) return member.start(context, config)
-  // The container's ports are not the ones that etcd listens on.
-  const { ports: _containerPorts, ...settings } = config as JsonObject
-  return Object.assign(member.start(context, settings), { process })
+  return service || process ? startWithFlags(context, process) : member.start(context, config)
 }
 
 function startWithFlags(context: Context, process: Launch): object {

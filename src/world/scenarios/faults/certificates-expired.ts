@@ -19,7 +19,6 @@ export const certificatesExpired: MachineFault<Shaped<typeof settings>> = {
   roles: ["control-plane"],
   everywhere: true,
   unit: "kubelet",
-  needsFiles: true,
   settings,
   begin: (scope, { certificates = certificateNames }) => reissue(scope, certificates, true),
   end: (scope, { certificates = certificateNames }) => reissue(scope, certificates, false),

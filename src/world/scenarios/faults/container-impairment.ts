@@ -28,7 +28,6 @@ export function containerImpairment<W extends ContainerChoice>(
   }
   return {
     hits: "pods",
-    needsFiles: true,
     settings,
     afterMicros: seconds(0),
     cannot: (pod, given) => lacksContainer(pod, given) ?? cannot(pod, given),

@@ -18,7 +18,6 @@ export function containerLoad<W extends ContainerChoice>(
   }
   return {
     hits: "pods",
-    needsLimits: true,
     settings,
     afterMicros: seconds(0),
     cannot: lacksContainer,

@@ -15,7 +15,6 @@ export const diskFill: MachineFault<Shaped<typeof settings>> = {
   hits: "machines",
   roles: ["worker", "control-plane"],
   unit: "kubelet",
-  needsLimits: true,
   reinjectAfter: addonStartup,
   settings,
   begin: (scope, { percent = 90 }) => fill(scope, percent),

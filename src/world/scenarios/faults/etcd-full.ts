@@ -8,7 +8,6 @@ export const etcdFull: MachineFault = {
   everywhere: true,
   unit: "etcd",
   once: true,
-  needsFiles: true,
   settings: noSettings,
   task: { type: "fill-etcd" },
   needs: () => 1,

@@ -48,10 +48,6 @@ interface Common<W> {
   whyImpossible?(cluster: { gitServer(): DiskReader | undefined }, settings: W): string | undefined
   /** If the scenario gives no target, the fault applies to all eligible machines or Pods. */
   readonly everywhere?: true
-  /** The fault works only in clusters that enforce resource limits. */
-  readonly needsLimits?: true
-  /** The fault works only in clusters whose components depend on files on their disks, such as certificates. */
-  readonly needsFiles?: true
   /** The fault works only in clusters that run on the simulated cloud. */
   readonly needsCloud?: true
   /** The fault acts once, and has no duration. */

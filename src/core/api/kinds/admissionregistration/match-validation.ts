@@ -8,7 +8,7 @@ import type { FieldError } from "../../field-error.ts"
 import { duplicate, invalid, malformed, oneOf, required, requiredFormat, tooMany } from "../../field-error.ts"
 import { isPathSegment, isQualifiedName } from "../../names.ts"
 import { validateSelector } from "../../rules/selector-rules.ts"
-import { asChecked, checkExpression, type Names } from "../../cel/check-expression.ts"
+import { checkExpression, type Names } from "../../cel/check-expression.ts"
 
 // Defaulting and validation of the fields that select API requests. Admission webhooks and admission policies share
 // them.
@@ -113,7 +113,7 @@ export function expressionErrors(
   printed = text,
 ): FieldError[] {
   const found = checkExpression(text, names)
-  if ("error" in found) return [asChecked(invalid(field, printed, `compilation failed: ${found.error}`), found)]
+  if ("error" in found) return [invalid(field, printed, `compilation failed: ${found.error}`)]
   if (found.type === "dyn" || expected.includes(found.type.replace(/^list\(.*/, "list"))) return []
   return [
     invalid(

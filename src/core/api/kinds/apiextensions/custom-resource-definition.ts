@@ -61,7 +61,7 @@ export const customResourceDefinition = defineKind<Definition>({
       .map((format) => `unrecognized format ${JSON.stringify(format)}`),
     ...notSimulated(definition),
   ],
-  validate(definition, old, { subresource, lenient }) {
+  validate(definition, old, { subresource }) {
     const { metadata, spec, status } = definition
     const ofStored = storedErrors(status?.storedVersions ?? [], spec.versions ?? [])
     if (subresource === "status") return ofStored
@@ -72,9 +72,7 @@ export const customResourceDefinition = defineKind<Definition>({
         ? []
         : [invalid("metadata.name", metadata.name, 'must be spec.names.plural+"."+spec.group')]),
       ...ofSpec,
-      ...(lenient || !rulesCanBeEstimated(ofSpec) || (old && limitErrors(old.spec).length > 0)
-        ? []
-        : limitErrors(spec)),
+      ...(!rulesCanBeEstimated(ofSpec) || (old && limitErrors(old.spec).length > 0) ? [] : limitErrors(spec)),
       ...(old ? changeErrors(spec, old) : []),
       ...ofStored,
       ...approvalErrors(definition, old),

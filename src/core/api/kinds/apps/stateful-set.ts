@@ -49,7 +49,6 @@ export const statefulSet = defineKind<StatefulSet>({
   subresources: ["scale", "status"],
   scale: { replicas: "spec.replicas", statusReplicas: "status.replicas", selector: "spec.selector" },
   nameFormat: "label",
-  lenientNameFormat: "subdomain",
   generationFrom: ["spec"],
   podSpec: "spec.template.spec",
   notSimulated: {

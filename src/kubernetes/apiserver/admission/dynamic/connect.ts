@@ -8,8 +8,7 @@ import { dynamicPlugins } from "./index.ts"
 
 const connections = ["exec", "attach", "portforward", "proxy"]
 
-export const isConnect = ({ config, info }: Exchange): boolean =>
-  !config.firstRelease && connections.includes(info.subresource)
+export const isConnect = ({ info }: Exchange): boolean => connections.includes(info.subresource)
 
 /**
  * Passes a CONNECT request, such as `kubectl exec`, to validating policies and webhooks. The admitted object is the

@@ -55,7 +55,7 @@ const hostname: Command = (args, around) => {
 const ip: Command = (args, around) => {
   const { process } = around
   const isChange = args.some((arg) => /^(add|change|del|delete|flush|replace|set)$/.test(arg))
-  if (process.security?.hostNetwork && (!isChange || hasCapability(process.security, "NET_ADMIN")))
+  if (process.security.hostNetwork && (!isChange || hasCapability(process.security, "NET_ADMIN")))
     return onNode(["ip", ...args])
   if (!isChange)
     // The kubelet writes the Pod's address to /etc/hosts, except on the host's network.
@@ -69,7 +69,7 @@ const ip: Command = (args, around) => {
 
 export const iptables: Command = (args, { process }) =>
   hasCapability(process.security, "NET_ADMIN")
-    ? process.security?.hostNetwork
+    ? process.security.hostNetwork
       ? onNode(["iptables", ...args])
       : permittedOnly("iptables", "NET_ADMIN", "iptables in a Pod's own network")
     : failed(
@@ -87,7 +87,7 @@ const su: Command = (_args, { process }) =>
 export function mayPing({ security, system }: ProcessConfig): boolean {
   if (hasCapability(security, "NET_RAW")) return true
   const [low = 1, high = 0] = sysctlOf(security, "net.ipv4.ping_group_range").split(/\s+/).map(Number)
-  return system !== "busybox" && security?.user.groups.some((gid) => gid >= low && gid <= high) === true
+  return system !== "busybox" && security.user.groups.some((gid) => gid >= low && gid <= high)
 }
 
 export const capabilityCommands: Readonly<Record<string, Command>> = {

@@ -45,7 +45,7 @@ const uses: Readonly<Record<string, Use>> = {
 
 /** How a command ends if the container's filter denies one of its system calls. */
 export function filteredExit([file = "", ...args]: readonly string[], process: ProcessConfig): CommandExit | undefined {
-  const filter = process.security?.seccomp
+  const filter = process.security.seccomp
   const name = filter ? baseName(file) : ""
   const use = Object.hasOwn(uses, name) ? uses[name] : undefined
   const effect = use?.calls(args, hasBusyBox(process)).flatMap((call) => filter?.[call] ?? [])[0]

@@ -13,7 +13,7 @@ export const mount: Command = (args, ctx) => {
   const { security } = ctx.process
   const { options, notSimulated } = scanOptions(args, mountSpec)
   const [source, target] = options.rest
-  if (source === undefined || !security) return systemTool("mount")(args, ctx)
+  if (source === undefined) return systemTool("mount")(args, ctx)
   if (source === nodeDisk && target !== undefined && security.privileged && notSimulated.length === 0)
     return mountNodeDisk(target, ctx)
   return hasCapability(security, "SYS_ADMIN")

@@ -40,7 +40,7 @@ export const chroot: Command = ([directory = "", ...argv], { process, mounts, fi
     )
   if (!isNodeRoot)
     return failed("chroot", "only a writable mount of the node's root directory is simulated", notSimulatedCode)
-  return onNode(argv, process.security?.hostNetwork ? "" : networkNote)
+  return onNode(argv, process.security.hostNetwork ? "" : networkNote)
 }
 
 export const nsenter: Command = (args, ctx) => {
@@ -57,7 +57,7 @@ export const nsenter: Command = (args, ctx) => {
       ? failed("nsenter", "entering another container of the Pod is not simulated", notSimulatedCode)
       : launch(quoted(argv.length > 0 ? argv : ["sh"]), ctx)
   if (target !== initPid) return onNode(["nsenter", ...args])
-  const usesNodeNetwork = types.includes("net") || process.security?.hostNetwork
+  const usesNodeNetwork = types.includes("net") || process.security.hostNetwork
   if (types.includes("mnt")) return onNode(argv, usesNodeNetwork ? "" : networkNote)
   const [name = ""] = argv
   const isAboutNamespace =

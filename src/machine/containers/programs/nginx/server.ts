@@ -164,7 +164,7 @@ function activate(server: Nginx, loaded: Loaded): void {
 /** Creates the temporary directories. Returns the error that stops the start, if any. */
 function prepareFiles(server: Nginx, { tempDirectories, switchesUser }: Configuration): string | undefined {
   const { files, config } = server
-  const isRoot = (config.security?.user.uid ?? 0) === 0
+  const isRoot = config.security.user.uid === 0
   if (!isRoot && switchesUser !== undefined) {
     const warning = `the "user" directive makes sense only if the master process runs with super-user privileges, ignored in ${switchesUser}`
     server.log(`${logged("warn", warning)}nginx: [warn] ${warning}\n`)

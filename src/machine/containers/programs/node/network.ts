@@ -28,7 +28,7 @@ export function listen({ nodes, host, number }: Running, requested: number, addr
   const isOwn = isLoopback || ["::", "0.0.0.0", addressOf(host), host.config?.env["HOSTNAME"]].includes(address)
   if (!isOwn) return { problem: "EADDRNOTAVAIL" }
   const port = requested || firstEphemeralPort + nodes.ports.size
-  if (!mayBind(host.config?.security, port)) return { problem: "EACCES" }
+  if (host.config && !mayBind(host.config.security, port)) return { problem: "EACCES" }
   if (!host.context.bind(bindingOf(host, port))) return { problem: "EADDRINUSE" }
   if (isLoopback) host.context.bind(loopbackMark(bindingOf(host, port)))
   nodes.ports.set(port, Object.freeze({ process: number, isLoopback, binding: bindingOf(host, port) }))

@@ -24,7 +24,7 @@ export function leaveRoot(
 ): string | undefined {
   const { files, config } = server
   const uid = idOf(files, "passwd", user)
-  if (!config.viaEntrypoint || config.security?.user.uid !== 0 || uid === undefined) return undefined
+  if (!config.viaEntrypoint || config.security.user.uid !== 0 || uid === undefined) return undefined
   const problem = directories
     .map((each) => giveTo(files, each, uid, hasBusyBox(config)))
     .find((error) => error !== undefined)

@@ -81,7 +81,7 @@ function open(server: SqlServer, directory: string): void {
       1,
       logLine("ERROR", "012271", "The innodb_system data file 'ibdata1' must be writable", "InnoDB"),
     )
-  if (isNew && !config.viaEntrypoint && config.security)
+  if (isNew && !config.viaEntrypoint)
     return server.exit(1, logLine("ERROR", "011011", "Failed to find valid data directory."))
   const data = isNew ? initialData(server) : readData(files.read(file) ?? "")
   if (typeof data === "string") return server.exit(1, entrypoint("ERROR", data))

@@ -3,7 +3,7 @@ import { baseName } from "../../../../core/base/base-name.ts"
 import { fail, print, processes, signal, toolOptions, withFiles, type Tool } from "../tools/tool.ts"
 
 export const pgCtl: Tool = function* ({ args, env, process }) {
-  if ((process.security?.user.uid ?? 0) === 0)
+  if (process.security.user.uid === 0)
     return yield* fail(
       'pg_ctl: cannot be run as root\nPlease log in (using, e.g., "su") as the (unprivileged) user that will\nown the server process.',
     )

@@ -70,7 +70,7 @@ interface Login extends Omit<SqlRequest, "statement"> {
 function* loginOf({ env, process }: Invocation, options: Options): Running<Login> {
   const database = options.value("d") ?? options.rest[0] ?? env["PGDATABASE"]
   const url = /^postgres(?:ql)?:\/\/(?:([^:@]*)(?::([^@]*))?@)?([^:/?]*)(?::(\d+))?(?:\/([^?]*))?/.exec(database ?? "")
-  const systemUser = yield* withFiles((files) => nameOf(files, "passwd", process.security?.user.uid ?? 0) ?? "")
+  const systemUser = yield* withFiles((files) => nameOf(files, "passwd", process.security.user.uid) ?? "")
   const user = url?.[1] ?? options.value("U") ?? options.rest[1] ?? env["PGUSER"] ?? systemUser
   const host = url?.[3] ?? options.value("h") ?? env["PGHOST"]
   return {

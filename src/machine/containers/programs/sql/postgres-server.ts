@@ -102,7 +102,7 @@ function writeLockFile(server: SqlServer, directory: string): string | undefined
 function prepareDirectory(server: SqlServer, directory: string): string | undefined {
   const { files, config } = server
   if (!config.viaEntrypoint)
-    return config.security?.user.uid === 0
+    return config.security.user.uid === 0
       ? '"root" execution of the PostgreSQL server is not permitted.\nThe server must be started under an unprivileged user ID to prevent\npossible system security compromise.\n'
       : undefined
   const uncreated = makeDirectories(files, directory)
@@ -164,7 +164,7 @@ function initialize(server: SqlServer, directory: string): string | undefined {
   const user = secretOf(server, "POSTGRES_USER") || "postgres"
   const password = secretOf(server, "POSTGRES_PASSWORD")
   const method = config.env["POSTGRES_HOST_AUTH_METHOD"] || "scram-sha-256"
-  if (!config.viaEntrypoint && config.security)
+  if (!config.viaEntrypoint)
     return `postgres: could not access the server configuration file "${directory}/postgresql.conf": No such file or directory\n`
   if (!password && method !== "trust") return withoutPassword
   const oldData = oldDataError(server, directory)

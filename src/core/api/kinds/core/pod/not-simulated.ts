@@ -40,26 +40,6 @@ export const podNotSimulated: Readonly<Record<string, string>> = {
   "volumes.projected.sources.podCertificate": "trust bundles and Pod certificates are not projected into volumes",
 }
 
-const olderProfile = "this cluster has profile 1, which does not enforce it"
-
-/** Further fields that have no effect in clusters of the first Orrery release (profile 1). */
-export const podNotEnforced: Readonly<Record<string, string>> = {
-  securityContext: olderProfile,
-  ...ofContainers({ securityContext: olderProfile, "resources.limits": olderProfile, resizePolicy: olderProfile }),
-  "securityContext.sysctls": olderProfile,
-  hostPID: olderProfile,
-  shareProcessNamespace: olderProfile,
-  "ephemeralContainers.targetContainerName": olderProfile,
-  "os.name=windows": olderProfile,
-  "volumes.emptyDir.sizeLimit": olderProfile,
-  ...Object.fromEntries(
-    ["image", "ephemeral", "nfs"].map((type) => [
-      `volumes.${type}`,
-      "this cluster has profile 1, which does not mount it",
-    ]),
-  ),
-}
-
 /** The kinds of volume that kubelets mount. */
 export const volumeSources: readonly string[] = [
   "configMap",
