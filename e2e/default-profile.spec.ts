@@ -1,6 +1,7 @@
 // A file that names no profile gets the latest. What 0.6.0 stored of such a file keeps the first.
 import { expect, test, type Page } from "@playwright/test"
 import { skipSlowMotion } from "./support/engine-driver.ts"
+import { timeout } from "./support/timeout.ts"
 
 test.beforeEach(({ page }) => skipSlowMotion(page))
 
@@ -54,6 +55,8 @@ async function expectTaskWith(page: Page, storage: string): Promise<void> {
 }
 
 async function answer(page: Page): Promise<void> {
+  // The next step's text is evaluated once, and a cluster that is still starting has no StorageClass yet.
+  await expect(page.getByTestId("clock")).toHaveText(/^12:0[1-9]/, { timeout: timeout(60) })
   await page.getByTestId("choice-b").click()
   await page.getByTestId("guess").click()
 }
