@@ -19,8 +19,8 @@ export interface Extension {
   /** Applies the element's attributes to the page, until the signal aborts. */
   connect(signal: AbortSignal): void
   addRunButtons(selector: string, signal: AbortSignal): void
-  /** Starts to download an experiment's preview while its frame loads. A cached script of 0.4.0 lacks it. */
-  loadPreview?(): void
+  /** Starts to download an experiment's preview while its frame loads. */
+  loadPreview(): void
   answer(request: FrameRequest, port: MessagePort): void
   /** Called when the element's frame is gone. After a reset, its cluster must not be restored. */
   release(isReset: boolean): void

@@ -110,7 +110,7 @@ class Cluster extends HTMLElement {
     this.#showStatus(words.starting)
     if (this.matches("[preview]"))
       this.#extend(
-        (extension) => extension.loadPreview?.(),
+        (extension) => extension.loadPreview(),
         () => {},
       )
     this.#open(this.#frame).catch((error: unknown) => this.#fail(error))

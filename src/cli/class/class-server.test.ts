@@ -71,7 +71,7 @@ async function student(name: string) {
   const client = new ClassClient<ToStudent>(site, joined)
   await client.next()
   const store = (clusters: readonly object[], file: object = {}) => {
-    client.send({ type: "work", file: { ...handIn(name, clusters), ...file } })
+    client.send({ type: "work", file: { ...handIn(name, clusters), ...file }, hasOversized: false, isLast: false })
     return client.next()
   }
   return { ...joined, client, store }
@@ -206,13 +206,13 @@ describe("work that the folder has lost", () => {
     return ada
   }
 
-  /** Does what every release's page does: it connects, and sends each cluster whose stamp the server lacks. */
-  async function catchUp(joined: Joined, clusters = work, fields = {}) {
+  /** Does what a page does: it connects, and sends each cluster whose stamp the server lacks. */
+  async function catchUp(joined: Joined, clusters = work, { isLast } = { isLast: false }) {
     const client = new ClassClient<ToStudent>(site, joined)
     const welcome = await client.next()
     const stamps = welcome.type === "welcome" ? welcome.stamps : {}
     const unsent = clusters.filter(({ id, saved }) => stamps[id] !== stampOf(saved))
-    client.send({ type: "work", file: handIn("Ada", unsent), ...fields })
+    client.send({ type: "work", file: handIn("Ada", unsent), hasOversized: false, isLast })
     return client.next()
   }
 
@@ -354,7 +354,7 @@ describe("a cluster", () => {
 
   it("that is too large to send is shown on the board, also after a restart", async () => {
     const { client } = await student("Ada")
-    client.send({ type: "work", file: handIn("Ada", []), hasOversized: true })
+    client.send({ type: "work", file: handIn("Ada", []), hasOversized: true, isLast: false })
     expect(await client.next()).toEqual({ type: "stored" })
     await restart()
     const board = await new ClassClient(site, settings.token).next()

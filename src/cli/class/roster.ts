@@ -224,7 +224,7 @@ export class Roster {
     }
   }
 
-  /** A page learns what the disk has only when it connects, and connects again by itself. So does a page of 0.4.0. */
+  /** A page learns what the disk has only when it connects, and connects again by itself. */
   #askAgain(student: Student, except?: Tab): void {
     for (const tab of student.tabs) if (tab !== except) this.#dismiss(student, tab, "notStored")
     this.onChange(student.member.id)

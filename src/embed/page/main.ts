@@ -115,8 +115,6 @@ class PageExtension implements Extension {
           String(request.url),
         )
       case "preview":
-        // A cached embed.js of an earlier release has not started the download.
-        if (!this.#preview) this.loadPreview()
         return this.#preview
       case "choices/restore":
         return this.#carried?.loadChoices(request.experiment)

@@ -1,6 +1,6 @@
 // What the server of `orrery class`, the students' pages and the instructor's board send each other.
-import { listAt, numberAt } from "../../core/base/json-path.ts"
-import { isObject, type JsonObject } from "../../core/base/json.ts"
+import { listAt } from "../../core/base/json-path.ts"
+import { isObject } from "../../core/base/json.ts"
 import { fingerprint } from "../../core/base/hash.ts"
 import type { Score } from "../../teaching/lessons/standing.ts"
 import { branchesMax } from "../../world/cluster/recording/limits.ts"
@@ -102,10 +102,10 @@ export type StudentMessage =
   | {
       readonly type: "work"
       readonly file: HandIn
-      /** Whether the page has a cluster that it cannot send. Pages of 0.4.0 send neither this field nor the next. */
-      readonly hasOversized?: boolean
+      /** Whether the page has a cluster that it cannot send. */
+      readonly hasOversized: boolean
       /** Whether the page has nothing more to send. */
-      readonly isLast?: boolean
+      readonly isLast: boolean
     }
 
 export type ToStudent =
@@ -152,18 +152,8 @@ export type ToBoard =
   | { readonly type: "alive" }
   | Refused
 
-/** The fields of a save in 0.4.0, whose pages compute stamps too. */
-const releasedFields = new Set(
-  "version engine seed epochMicros topology branches branch now hash outcomes sitting moments".split(" "),
-)
-
-/** Tells the saves of one cluster apart, also by the fields that a later release has added. */
-export function stampOf(saved: object): string {
-  const { branches = [], branch, sitting } = saved as JsonObject
-  const added = Object.entries(saved).filter(([field, value]) => !releasedFields.has(field) && value !== undefined)
-  const content = JSON.stringify([branches, branch, sitting, ...added])
-  return `${numberAt(saved as JsonObject, "now")}/${fingerprint(content, 1)}`
-}
+/** Tells the saves of one cluster apart. */
+export const stampOf = (saved: object): string => fingerprint(JSON.stringify(saved), 1)
 
 export const clusterIdMax = 200
 

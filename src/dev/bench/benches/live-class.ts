@@ -67,7 +67,7 @@ class ScriptedStudent {
       const { clusters } = this.#work
       const changed = change === 0 ? clusters : clusters.filter((_, i) => i === change % clusters.length)
       const later = changed.map((each) => ({ ...each, saved: { ...each.saved, now: each.saved.now + change } }))
-      client.send({ type: "work", file: { ...this.#work, clusters: later } })
+      client.send({ type: "work", file: { ...this.#work, clusters: later }, hasOversized: false, isLast: true })
       const sentAt = performance.now()
       const answer = await client.next()
       if (answer.type !== "stored") throw new Error(`${this.name} got ${JSON.stringify(answer)}`)

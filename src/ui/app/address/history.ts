@@ -4,11 +4,10 @@ import { translateMessage } from "../../../messages/format.ts"
 import { library } from "../../learning/course/library.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { recordingFrom, type Destination } from "../../navigation/destination.ts"
-import { navigate, navigation, type Overlay, type NavigationState } from "../../navigation/navigate.ts"
+import { navigate, navigation, type NavigationState } from "../../navigation/navigate.ts"
 import { isNewcomer } from "../../platform/first-visit.ts"
 import { setWelcome } from "../../learning/lesson/lesson-store.ts"
 import { keepScenarioLink, linkedScenario, scenarioFragment } from "../../navigation/scenario-link.ts"
-import { tabStorage } from "../../platform/storage.ts"
 import { destinationOf, overlayOf, type EntryState } from "./address.ts"
 import { entryOf } from "./entry.ts"
 import { clusterOn, type Screen } from "../../navigation/screen.ts"
@@ -61,8 +60,7 @@ export function startHistory(): Promise<unknown> {
   // If the fragment is no link, the rest of the address opens.
   if (destination.type === "recording")
     return openAddress({ ...destination, ifRefused: destinationOf(location.search) })
-  if (destination.type !== "default") return openAddress(destination)
-  return isWelcome ? openAddress({ type: "course-start" }) : openAddress(destination, releasedOverlay())
+  return openAddress(isWelcome && destination.type === "default" ? { type: "course-start" } : destination)
 }
 
 /** Opens what a reload would. */
@@ -82,13 +80,6 @@ export function reloadAt(url: URL): void {
   location.reload()
 }
 
-/** Releases up to 0.3.0 noted an open quiz in the tab's storage. */
-function releasedOverlay(): Overlay | undefined {
-  const wasOpen = tabStorage.getItem("quiz-open") === "true"
-  tabStorage.removeItem("quiz-open")
-  return wasOpen ? "quiz" : undefined
-}
-
 function addressedDestination(): Destination {
   if (location.hash.startsWith(scenarioFragment)) {
     keepScenarioLink(location.hash)
@@ -98,7 +89,8 @@ function addressedDestination(): Destination {
   return destinationOf(location.search, storedState())
 }
 
-function openAddress(destination: Destination, overlay = overlayOf(location.search)): Promise<boolean> {
+function openAddress(destination: Destination): Promise<boolean> {
+  const overlay = overlayOf(location.search)
   addressed = destination
   const opening = navigate(destination)
   if (overlay && destination.type !== "recording") void navigate({ overlay })

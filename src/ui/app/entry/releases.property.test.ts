@@ -43,24 +43,6 @@ async function loadPage(newFields: object) {
   return { ...page, engine, settle }
 }
 
-/** What 0.4.0 does to a cluster that it cannot read. */
-function setAsideNewer(which: number) {
-  const database = fakeDatabases.module.createStore("orrery")
-  const newer = [...database].filter(([, value]) => (value as { saved?: typeof future }).saved?.future)
-  const [id, cluster] = newer[which % newer.length] ?? []
-  if (id === undefined) return
-  database.set(`damaged/${id}`, { damaged: cluster }).delete(id)
-}
-
-/** What 0.4.0 does when it saves progress with a field that it does not know. */
-function stripProgress(backup: number) {
-  const text = localStorage.getItem("orrery.progress.v2")
-  if (!text?.includes('"future"')) return
-  localStorage.setItem(`orrery.progress.backup/${backup}`, text)
-  const known = JSON.stringify(JSON.parse(text), (field, value) => (field === "future" ? undefined : value))
-  localStorage.setItem("orrery.progress.v2", known)
-}
-
 /** What a later release adds to the progress and the log: a field of an entry, and a whole entry of a new shape. */
 function addNewerRecords(name: string, startedAt: number) {
   const change = <T>(key: string, empty: T, edit: (stored: T) => object) =>
@@ -77,7 +59,7 @@ function addNewerRecords(name: string, startedAt: number) {
 }
 
 const visit = fc.record({
-  release: fc.constantFrom("0.4.0", "older", "newer"),
+  release: fc.constantFrom("older", "newer"),
   action: fc.constantFrom("begin a drill", "continue a drill", "stall in a drill"),
   which: fc.nat(5),
 })
@@ -95,11 +77,6 @@ test("older and newer releases take turns with one browser's storage, and lose n
 
     for (const [index, { release, action, which }] of visits.entries()) {
       const name = `visit-${index}`
-      if (release === "0.4.0") {
-        setAsideNewer(which)
-        stripProgress(index)
-        continue
-      }
       const isNewer = release === "newer"
       if (isNewer) addNewerRecords(name, newerNames.push(name))
       browser.history.replaceState(null, "", "?sandbox")
