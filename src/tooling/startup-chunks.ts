@@ -13,6 +13,8 @@ const lessonRoots = ["ui/app/task-pane/learning-pane.tsx", "ui/learning/lesson/r
 /** The modules that are loaded at the start of a visit, by stage. Each stage has loaded the earlier ones. */
 const stages: readonly Roots[] = [
   entryPoints,
+  // They must run before the page's modules, so they cannot share a chunk with those.
+  { migrations: ["ui/app/saved-work/migrations/migrate-storage.ts"] },
   { page: ["ui/app/entry/start.tsx"], embed: ["ui/embedded/start.tsx"], live: ["ui/app/live/start.tsx"] },
   { lesson: lessonRoots },
 ]

@@ -1,10 +1,9 @@
 // What a student's progress is worth. The course home, the hand-in window, SCORM and the class sheet all count with this.
-import type { Outcomes } from "../../core/sim/recording.ts"
 import { assignedSeed } from "../practice/assigned.ts"
 import type { DrawnExamAssignment, ScenarioAssignment, Terms, Lesson } from "./contract.ts"
 import { isDoneFor } from "./done-for.ts"
 import { earnedTasks, type LessonRecord } from "./progress.ts"
-import { nameInId, tasksAmong } from "./step-ids.ts"
+import { tasksAmong } from "./step-ids.ts"
 import { goalsAt, isRequirement, waiting } from "./lesson-state.ts"
 
 export interface Score {
@@ -38,21 +37,6 @@ export function newlyMet(
     .map((goal) => `check:${goal}`)
     .filter((task) => record.earned?.[task] !== record.cluster && !isDoneFor(record, task))
   return Object.fromEntries(tasks.map((task) => [task, record.cluster]))
-}
-
-/**
- * Releases up to 0.2.0 saved nothing of a checklist until all of its requirements were met. This adds those that had
- * passed when the record's cluster was saved. It returns the same record if there are none.
- */
-export function withRecordedRequirements(record: LessonRecord, outcomes: Outcomes | undefined): LessonRecord {
-  const { earned, steps = [], walk, cluster } = record
-  if (earned !== undefined) return record
-  const unfinished = steps.filter((_, index) => index < walk.open && walk.past[index] === undefined)
-  const met = tasksAmong(unfinished).filter(
-    (task) => task.startsWith("check:") && outcomes?.state?.[`Goal ${nameInId(task)}`] === "passed",
-  )
-  if (met.length === 0) return record
-  return { ...record, earned: { ...earnedTasks(record), ...Object.fromEntries(met.map((task) => [task, cluster])) } }
 }
 
 /** From 0 to 1. Work that has no points is all or nothing. */

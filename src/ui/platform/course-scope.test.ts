@@ -30,29 +30,3 @@ test.each([
   expect((await visit(second)).getItem("progress.v2")).toBe(isFound ? "work" : null)
   expect((await visit(first)).getItem("progress.v2")).toBe("work")
 })
-
-test("each course starts with the work of an earlier release, which stays as it was", async () => {
-  browser.localStorage.setItem("orrery.progress.v2", "old")
-  const first = await visit("/a/ A a")
-  first.setItem("progress.v2", `${first.getItem("progress.v2")} and new`)
-  const found = []
-  for (const site of ["/", "/b/ B b", "/a/ A a"]) found.push((await visit(site)).getItem("progress.v2"))
-  expect(found).toEqual(["old", "old", "old and new"])
-})
-
-test("work that did not fit is inherited at the next visit, and nothing else is copied again", async () => {
-  const area = browser.localStorage
-  for (const key of ["progress.v2", "text", "deleted"]) area.setItem(`orrery.${key}`, "old")
-  let isFull = true
-  const setItem = area.setItem.bind(area)
-  area.setItem = (key, value): void => {
-    if (isFull && key.endsWith("/text")) throw new DOMException("", "QuotaExceededError")
-    setItem(key, value)
-  }
-  const first = await visit("/a/ A a")
-  expect(first.getItem("text")).toBeNull()
-  first.removeItem("deleted")
-  isFull = false
-  const second = await visit("/a/ A a")
-  expect([second.getItem("text"), second.getItem("deleted")]).toEqual(["old", null])
-})

@@ -20,7 +20,7 @@ class WebStorage {
   }
 
   getItem(key: string): string | null {
-    return this.#try((area) => area.getItem(this.#prefix + key)) ?? this.#memory.get(key) ?? null
+    return this.#memory.get(key) ?? this.#try((area) => area.getItem(this.#prefix + key)) ?? null
   }
 
   /** Returns false if the value will not outlast the page. If storage is full, the key keeps its earlier value. */
@@ -28,6 +28,7 @@ class WebStorage {
     try {
       if (!isEmbedded) {
         this.#area().setItem(this.#prefix + key, value)
+        this.#memory.delete(key)
         return true
       }
     } catch (error) {
@@ -35,6 +36,11 @@ class WebStorage {
     }
     this.#memory.set(key, value)
     return false
+  }
+
+  /** Like `setItem`, but this page reads the new value even if storage is full. */
+  setItemOrRemember(key: string, value: string): void {
+    if (!this.setItem(key, value)) this.#memory.set(key, value)
   }
 
   /** The parsed value of a key; undefined if it is missing or not JSON. */
@@ -61,7 +67,11 @@ class WebStorage {
   /** Calls the listener when another tab changes that key. */
   onOtherTab(key: string, listener: () => void): void {
     if (isEmbedded || typeof addEventListener === "undefined") return
-    addEventListener("storage", (event) => event.key === this.#prefix + key && listener())
+    addEventListener("storage", (event) => {
+      if (event.key !== this.#prefix + key) return
+      if (event.newValue) this.#memory.delete(key)
+      listener()
+    })
   }
 
   #try<T>(action: (area: Storage) => T): T | undefined {
@@ -76,43 +86,25 @@ class WebStorage {
 /** The part of localStorage that all courses on this host share. The built-in course keeps its work there too. */
 export const hostStorage = new WebStorage(() => localStorage)
 
-/** Set while a database has yet to inherit its entries. */
-export const inheritsKey = (database: "clusters" | "imports"): string => `inherits/${database}`
+/** Whether an earlier visit has stored anything that a migration might have to change. */
+export const hasStoredData: boolean = hostStorage.keys("").length > 0
 
-/** Lists the shared keys that a course has yet to copy. */
-const uninheritedKey = "uninherited"
-const builtinOnlyKey = "builtin-only"
-const isOfHost = (key: string): boolean =>
-  /^(settings$|builder\.|courses$|course\/|scorm\/|extra-time\/|imported-courses)/.test(key)
+/** Says that the work outside the courses' scopes is only that of the built-in course. */
+export const builtinOnlyKey = "builtin-only"
 
-/** Up to 0.2.0 all courses shared one scope. Nothing says whose work is in it, so each course starts with a copy. */
-function inheritSharedWork(own: WebStorage): void {
-  const shared = hostStorage.keys("").filter((key) => !isOfHost(key))
-  const hasOwnWork = own.getItem(uninheritedKey) !== null || own.keys("progress").length > 0
-  if (!hasOwnWork && shared.length > 0 && !shared.includes(builtinOnlyKey)) {
-    const isBegun = [inheritsKey("clusters"), inheritsKey("imports")].every((key) => own.setItem(key, "yes"))
-    if (isBegun) own.setItem(uninheritedKey, JSON.stringify(shared))
-  }
-  const listed = own.getJson(uninheritedKey)
-  if (!Array.isArray(listed) || listed.length === 0) return
-  // If storage runs out, editor texts are left for the next visit before progress is.
-  const isVital = (key: string): boolean => /^(progress|student)/.test(key)
-  const keys = shared.filter((key) => listed.includes(key) && own.getItem(key) === null)
-  const left: string[] = []
-  for (const key of keys.toSorted((a, b) => Number(isVital(b)) - Number(isVital(a))))
-    if (!own.setItem(key, hostStorage.getItem(key) ?? "")) left.push(key)
-  own.setItem(uninheritedKey, JSON.stringify(left))
-}
+const hostKeyPattern = /^(settings$|builder\.|courses$|course\/|scorm\/|extra-time\/|imported-courses)/
+
+/** The keys of the work outside the courses' scopes. */
+export const unscopedKeys = (): readonly string[] => hostStorage.keys("").filter((key) => !hostKeyPattern.test(key))
 
 function enterSite(): string {
   const course = siteCourse()
   if (!course) {
-    if (hostStorage.keys("").every(isOfHost)) hostStorage.setItem(builtinOnlyKey, "yes")
+    if (unscopedKeys().length === 0) hostStorage.setItem(builtinOnlyKey, "yes")
     return ""
   }
   const found = findScope(course, hostStorage.getJson("courses"))
   hostStorage.setItem("courses", JSON.stringify(found.known))
-  inheritSharedWork(new WebStorage(() => localStorage, found.scope))
   return found.scope
 }
 

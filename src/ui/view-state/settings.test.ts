@@ -9,7 +9,7 @@ test("ignores old or damaged stored settings", () => {
   expect(parseSettings('{"theme":"pink","singleKeys":0,"lessonOpen":false,"selection":"node-1"}')).toEqual({
     lessonOpen: false,
   })
-  expect(parseSettings('{"sizes":{"lesson":300,"panel":null,"dock":200,"reader":500}}')).toEqual({
+  expect(parseSettings('{"sizes":{"lesson":300,"panel":null,"dock":200}}')).toEqual({
     sizes: { dock: 200 },
   })
   expect(parseSettings('{"theme":"dark","dockOpen":true}')).toEqual({ theme: "dark" })

@@ -111,9 +111,6 @@ const defaults: Settings = {
   hiddenPanes: [],
 }
 
-/** Releases up to 0.2.0 also stored the sizes that the user had not changed. Only they have the size `lesson`. */
-const releasedDefaults: Settings["sizes"] = { reader: 500, panel: 400, dock: 220 }
-
 export const settings = createStore<Settings>()(() => ({
   ...defaults,
   ...parseSettings(hostStorage.getItem("settings")),
@@ -258,10 +255,7 @@ export function parseSettings(stored: string | null): Partial<Settings> {
 }
 
 function parseSizes(stored: Readonly<Record<string, unknown>>): Settings["sizes"] {
-  const chosen = sizedPanes.flatMap((pane) => {
-    const size = stored[pane]
-    if (typeof size !== "number") return []
-    return "lesson" in stored && Math.round(size) === releasedDefaults[pane] ? [] : [[pane, size] as const]
-  })
-  return Object.fromEntries(chosen)
+  return Object.fromEntries(
+    sizedPanes.flatMap((pane) => (typeof stored[pane] === "number" ? [[pane, stored[pane]]] : [])),
+  )
 }

@@ -13,15 +13,22 @@ import type { Destination } from "../../navigation/destination.ts"
 import { engineDownloadEnds } from "./engine-download.ts"
 import { prepareForOffline } from "../../platform/offline/register.ts"
 import { showUncaughtErrors } from "../../platform/page-errors.ts"
+import { hasStoredData } from "../../platform/storage.ts"
 
 showUncaughtErrors()
-if (isLive) void import("../live/start.tsx").then(({ startLivePage }) => startLivePage())
+// Features read their stored data when they are imported.
+const migrated = hasStoredData
+  ? import("../saved-work/migrations/migrate-storage.ts").then(({ migrateStorage }) =>
+      migrateStorage().catch(reportError),
+    )
+  : Promise.resolve()
+if (isLive) void migrated.then(() => import("../live/start.tsx")).then(({ startLivePage }) => startLivePage())
 else void start()
 
 /** Starts the worker while the browser is still loading the page's code. */
 async function start(): Promise<void> {
   const destination = destinationOf(location.search)
-  const page = import("./start.tsx")
+  const page = migrated.then(() => import("./start.tsx"))
   const opening = await loadOpening(lessonAt(destination) ?? "")
   // An opening is shown without the engine, whose download would take most of the bandwidth from the page's.
   if (opening) await Promise.race([page, preloadsEnd()])

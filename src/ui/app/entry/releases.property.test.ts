@@ -99,8 +99,9 @@ test("older and newer releases take turns with one browser's storage, and lose n
       } else {
         void page.run(name)
         drill.lines.push(name)
-        drill.isNewer = isNewer
       }
+      // The page restarts a drill that has stalled, so it saves that in its own format too.
+      drill.isNewer ||= isNewer
       page.setLessonRecord("other", { attempts: index })
       page.addRuns([{ assignment: "other", scenario: "", draw: "", startedAt: 100 + index, number: 1 }])
       await page.settle()

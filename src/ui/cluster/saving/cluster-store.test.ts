@@ -1,9 +1,7 @@
 import { beforeEach, describe, expect, test, vi } from "vitest"
 import { FakeBrowser, savedCluster, withInputs } from "../fixtures/fake-browser.ts"
 import { fakeDatabases } from "../fixtures/fake-databases.ts"
-import { asSavedCluster, ClusterStore, hasBasicFields, type SavedCluster } from "./cluster-store.ts"
-import { inputBodies } from "./label.ts"
-import { takeBackClusters } from "./take-back.ts"
+import { asSavedCluster, ClusterStore, hasBasicFields } from "./cluster-store.ts"
 import { findSnapshot, storeSnapshot } from "./snapshot-store.ts"
 import { keepUnwritten, recoverUnwritten } from "./unwritten.ts"
 
@@ -85,41 +83,6 @@ test("removing a cluster removes its own originals and snapshot", async () => {
   expect(await listed(tab)).toEqual(["a-1@1"])
   expect(await tab.backups()).toMatchObject([{ key: "original/a-1/old" }])
   expect(await findSnapshot("a")).toBeUndefined()
-})
-
-describe("a cluster that an earlier release has set aside", () => {
-  const withLines = (...lines: string[]) => savedCluster("a", 1, withInputs(...lines.map((line) => ({ line }))))
-  const setAside = (cluster: object) =>
-    fakeDatabases.module.createStore("orrery").set("damaged/a", { damaged: cluster })
-
-  test.each([
-    ["returns to the list", undefined, ["a: x,y"]],
-    ["replaces an earlier save", withLines("x"), ["a: x,y"]],
-    ["gives way to a later save", withLines("x", "y", "z"), ["a: x,y,z"]],
-    ["is kept beside a save with other work", withLines("x", "z"), ["a: x,z", "a-1: x,y"]],
-  ])("%s", async (_, restored, expected) => {
-    if (restored) await store.put(restored)
-    setAside(withLines("x", "y"))
-    await takeBackClusters(store)
-    const linesOf = (cluster: SavedCluster) => inputBodies(cluster).map(({ line }) => line as string)
-    expect((await store.all()).map((each) => `${each.id}: ${linesOf(each).join()}`)).toEqual(expected)
-    expect(await store.backups()).toEqual([])
-  })
-
-  test("is kept beside another save if its format is unknown", async () => {
-    await store.put(withLines("x"))
-    setAside({ id: "a", keptAt: 1, saved: { version: 3 } })
-    await takeBackClusters(store)
-    expect(await listed()).toEqual(["a@1", "a-1@1"])
-  })
-
-  test.each(["storage is full", "another tab has its lock"])("stays there while %s", async (obstacle) => {
-    setAside(withLines("x"))
-    if (obstacle === "storage is full") fakeDatabases.entriesMax = 1
-    else browser.locks.add("orrery/a")
-    await takeBackClusters(store)
-    expect(await store.setAside()).toHaveLength(1)
-  })
 })
 
 test.each([

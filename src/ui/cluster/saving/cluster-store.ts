@@ -1,9 +1,9 @@
-import { del, delMany, entries, get, keys, set, type UseStore } from "../../platform/key-value.ts"
+import { delMany, entries, get, keys, set, type UseStore } from "../../platform/key-value.ts"
 import { isObject, type Json } from "../../../core/base/json.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 import { removeSnapshot, withRoomFromSnapshots } from "./snapshot-store.ts"
-import { isQuotaError } from "../../platform/storage.ts"
-import { openDatabase } from "../../platform/database.ts"
+import { isQuotaError, scope } from "../../platform/storage.ts"
+import { databaseIn } from "../../platform/database.ts"
 
 /** A cluster saved in the browser. */
 export interface SavedCluster {
@@ -11,9 +11,11 @@ export interface SavedCluster {
   readonly saved: Saved
   /** When it was last saved, in milliseconds since 1970. */
   readonly keptAt: number
-  /** The activity whose text the editor shows with it. Releases up to 0.2.0 stored none, and had only one text. */
+  /** The activity whose text the editor shows with it. Without one, that is the sandbox. */
   readonly activity?: string | undefined
 }
+
+export const clusterDatabase: UseStore = databaseIn(scope, "orrery", "clusters")
 
 export const sandboxActivity = "sandbox"
 
@@ -44,7 +46,6 @@ export class ClusterStore {
   readonly #backedUp = new Set<string>()
   /** The IDs of the clusters whose last write failed. */
   readonly #failed = new Set<string>()
-  #store: UseStore | undefined
   /** Whether IndexedDB has worked so far. */
   isPersistent = true
   /** Whether the last write exceeded the storage quota. */
@@ -122,29 +123,13 @@ export class ClusterStore {
     await removeSnapshot(id)
   }
 
-  /** The clusters that releases up to 0.4.0 moved out of the list, because they could not open them. */
-  async setAside(): Promise<readonly SavedCluster[]> {
-    const found = await this.#try(async (store) => {
-      const names = (await keys<string>(store)).filter((key) => key.startsWith(setAsideKey("")))
-      return Promise.all(names.map((key) => get<unknown>(key, store)))
-    })
-    return (found ?? []).flatMap((entry) => (isObject(entry) && asSavedCluster(entry["damaged"])) || [])
-  }
-
-  /** Call it only once the list has that cluster again. */
-  async removeSetAside(id: string): Promise<void> {
-    await this.#try((store) => del(setAsideKey(id), store))
-  }
-
   async #entries(): Promise<readonly (readonly [string, unknown])[]> {
     return (await this.#try((store) => entries<string, unknown>(store))) ?? []
   }
 
   async #try<T>(action: (store: UseStore) => Promise<T>): Promise<T | undefined> {
     try {
-      this.#store ??= openDatabase("orrery", "clusters")
-      const store = this.#store
-      return await withRoomFromSnapshots(() => action(store))
+      return await withRoomFromSnapshots(() => action(clusterDatabase))
     } catch (error) {
       if (isQuotaError(error)) this.isFull = true
       else this.isPersistent = false
@@ -155,8 +140,6 @@ export class ClusterStore {
 
 const originalKeys = async (id: string, store: UseStore): Promise<readonly string[]> =>
   (await keys<string>(store)).filter((key) => key.startsWith(`original/${id}/`))
-
-const setAsideKey = (id: string): string => `damaged/${id}`
 
 /** Backs up a stored cluster before a different engine version or save format overwrites it for the first time. */
 async function backUpOriginal({ id, saved }: SavedCluster, store: UseStore): Promise<void> {

@@ -101,13 +101,6 @@ export function retryOpening(request: OpeningRequest): void {
   sendOpening(request)
 }
 
-/** Gives the current cluster to another activity. */
-export function assignActivity(activity: string): void {
-  for (const opening of openings.values())
-    if (opening.status === "booted") opening.cluster = { ...opening.cluster, activity }
-  currentCluster.setState({ activity })
-}
-
 /** Gives an ID to the cluster of this request, which has had none, unless another has been requested since. */
 export function assignId(openingId: OpeningId, id: string): void {
   const opening = openings.get(openingId)

@@ -14,7 +14,6 @@ import { updateLastPosition } from "./last-position.ts"
 import { showNotice, showNoticeOnce } from "./notices.ts"
 import { requestPersistence } from "./persistence.ts"
 import { lockCluster } from "./tab-lock.ts"
-import { takeBackClusters } from "./take-back.ts"
 import { dropUnwritten, isKept, keepUnwritten, recoverUnwritten } from "./unwritten.ts"
 import type { Saved } from "../../../worker/protocol/time.ts"
 
@@ -30,9 +29,8 @@ export async function savesEnd(): Promise<void> {
   await Promise.all(inProgress)
 }
 
-/** Finishes the saves that earlier pages could not write, and takes back the clusters that they could not open. */
-export const finishEarlierSaves = (): void =>
-  track(recoverUnwritten(clusterStore).then(() => takeBackClusters(clusterStore)))
+/** Finishes the saves that earlier pages could not write. */
+export const finishEarlierSaves = (): void => track(recoverUnwritten(clusterStore))
 
 /**
  * Saves the engine's cluster and returns its data. The engine may switch clusters before it gets the request, so its

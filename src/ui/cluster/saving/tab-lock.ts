@@ -66,6 +66,12 @@ export async function acquireLock(
   }
 }
 
+/** Runs `action` with a cluster's lock. Returns false, without running it, if another tab holds that. */
+export async function withLock(id: string, action: () => Promise<boolean>): Promise<boolean> {
+  const lock = await acquireLock(id)
+  return lock ? action().finally(lock.release) : false
+}
+
 export const holdsLock = async (id: string): Promise<boolean> => (await held.get(id)?.unlock) !== undefined
 
 export async function isInOtherTab(id: string): Promise<boolean> {

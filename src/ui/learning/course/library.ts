@@ -17,7 +17,7 @@ import type { ReleasedFiles } from "../../../teaching/lessons/versions.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { loadSiteData } from "../../platform/site-data.ts"
 import { translateMessage } from "../../../messages/format.ts"
-import { databaseIn, openDatabase } from "../../platform/database.ts"
+import { databaseIn } from "../../platform/database.ts"
 import { scope, siteScope } from "../../platform/storage.ts"
 import { listCourse, switchCourse } from "./other-courses.ts"
 import { translateCatalog, translateSyllabus, translateTitle } from "../../../teaching/lessons/translation/catalog.ts"
@@ -85,7 +85,7 @@ export const clearError = (): void => library.setState({ error: undefined })
 export const replaceCatalog = (catalog: Catalog): void => library.setState({ catalog })
 
 const databaseName = "orrery-imports"
-const database = openDatabase(databaseName, "imports")
+const database = databaseIn(scope, databaseName, "imports")
 
 /** In an embed, or where the browser denies storage, imports last as long as the page. */
 async function stored<T>(access: () => Promise<T>): Promise<T | undefined> {

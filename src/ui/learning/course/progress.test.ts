@@ -16,7 +16,7 @@ vi.stubGlobal(
   }),
 )
 vi.stubGlobal("addEventListener", (_: "storage", listener: typeof onStorage) => void (onStorage = listener))
-const { progressStore, setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
+const { setLessonRecord, unreadableProgress, notStarted } = await import("./progress.ts")
 
 const key = "orrery.progress.v2"
 
@@ -30,15 +30,6 @@ test("progress made in another tab is kept", () => {
   store(key, JSON.stringify({ ...noProgress, journeys: { there: { ...notStarted, doneAt: 1 } } }))
   setLessonRecord("here", { attempts: 1 })
   expect(JSON.parse(stored.get(key) ?? "")).toMatchObject({ journeys: { there: { doneAt: 1 }, here: { attempts: 1 } } })
-})
-
-test("migration leaves version 1 progress unchanged, and drops only a damaged entry", () => {
-  const original = JSON.stringify({ version: 1, journeys: { old: notStarted, damaged: { walk: 7 } }, recaps: [] })
-  store("orrery.progress", original)
-  setLessonRecord("here", { attempts: 2 })
-  expect(progressStore.getState().journeys["old"]).toEqual(notStarted)
-  expect(stored.get("orrery.progress")).toBe(original)
-  expect(unreadableProgress()).toEqual([original])
 })
 
 test("unreadable progress is backed up before anything replaces it", () => {

@@ -11,22 +11,15 @@ import {
   withLostWork,
   earnedTasks,
 } from "../../../teaching/lessons/progress.ts"
-import { withRecordedRequirements } from "../../../teaching/lessons/standing.ts"
 import { storage } from "../../platform/storage.ts"
 import { micros } from "../../../core/base/time.ts"
 import { delayedTime } from "../../../worker/protocol/time.ts"
 import { currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
-import { savedClusters } from "../../cluster/saving/cluster-list.ts"
+import { progressAt, progressKey } from "./stored-progress.ts"
 
 export type { LessonRecord } from "../../../teaching/lessons/progress.ts"
 
-const key = "progress.v2"
-/**
- * The storage key that the first Orrery release used. It is read but never written, because a tab that still runs that
- * release would erase any fields there that it does not know.
- */
-const version1Key = "progress"
 const backupPrefix = "progress.backup/"
 
 function isFullyReadable(text: string): boolean {
@@ -36,9 +29,10 @@ function isFullyReadable(text: string): boolean {
 
 /** The original texts of stored progress that could not be read in full. */
 export function unreadableProgress(): readonly string[] {
-  const texts = [...storage.keys(backupPrefix).toSorted(), version1Key, key].flatMap(
-    (name) => storage.getItem(name) ?? [],
-  )
+  const texts = storage
+    .keys("progress")
+    .toSorted()
+    .flatMap((name) => storage.getItem(name) ?? [])
   return [...new Set(texts)].filter((text) => !isFullyReadable(text))
 }
 
@@ -48,21 +42,10 @@ function backUp(text: string): boolean {
   return storage.setItem(backupPrefix + index, text)
 }
 
-function storedAt(name: string): Progress {
-  const read = readProgress(storage.getItem(name) ?? "")
-  return "error" in read ? noProgress : read.progress
-}
-
-function load(): Progress {
-  const [current, old] = [storedAt(key), storedAt(version1Key)]
-  const oldRecaps = old.recaps.filter(({ lesson }) => !Object.hasOwn(current.journeys, lesson))
-  return { ...current, journeys: { ...old.journeys, ...current.journeys }, recaps: [...oldRecaps, ...current.recaps] }
-}
-
 function save(progress: Progress): boolean {
-  const stored = storage.getItem(key)
+  const stored = storage.getItem(progressKey)
   const isBackedUp = stored === null || isFullyReadable(stored) || backUp(stored)
-  const isSaved = isBackedUp && storage.setItem(key, JSON.stringify(progress))
+  const isSaved = isBackedUp && storage.setItem(progressKey, JSON.stringify(progress))
   reportSave("progressUnsaved", isSaved)
   return isSaved
 }
@@ -70,19 +53,19 @@ function save(progress: Progress): boolean {
 /** Adds the progress that another release backed up because it could not read it, and that this one can read. */
 function withBackups(own: Progress): Progress {
   const names = storage.keys(backupPrefix).filter((name) => isFullyReadable(storage.getItem(name) ?? ""))
-  const merged = names.map(storedAt).reduce(mergeProgress, own)
+  const merged = names.map(progressAt).reduce(mergeProgress, own)
   if (names.length > 0 && save(merged)) for (const name of names) storage.removeItem(name)
   return merged
 }
 
-let loaded = withBackups(load())
+let loaded = withBackups(progressAt())
 
 /** The learner's progress, stored on every change and shared between tabs. */
 export const progressStore = createStore<Progress>()(() => loaded)
 
 progressStore.subscribe((state) => state !== loaded && save(state))
-storage.onOtherTab(key, () => {
-  loaded = load()
+storage.onOtherTab(progressKey, () => {
+  loaded = progressAt()
   const repaired = withLostWork(loaded, progressStore.getState(), currentCluster.getState().id)
   progressStore.setState(repaired, true)
 })
@@ -110,22 +93,6 @@ currentCluster.subscribe(({ id, delays }, before) => {
     setLessonRecord(lesson, { checkpoint: { ...checkpoint, at } })
   }
 })
-
-/** This is not new work, so it leaves `earnedAt` alone, which decides whether an assignment is late. */
-function creditRecordedRequirements(): void {
-  const { clusters } = savedClusters.getState()
-  const { journeys } = progressStore.getState()
-  const changed = Object.entries(journeys).flatMap(([lesson, record]) => {
-    const credited = withRecordedRequirements(record, clusters.find(({ id }) => id === record.cluster)?.saved.outcomes)
-    return credited === record ? [] : [[lesson, credited] as const]
-  })
-  if (changed.length > 0) progressStore.setState({ journeys: { ...journeys, ...Object.fromEntries(changed) } })
-}
-
-// A restored backup brings its clusters and its progress one after the other.
-savedClusters.subscribe(({ clusters }, before) => clusters !== before.clusters && creditRecordedRequirements())
-progressStore.subscribe(creditRecordedRequirements)
-creditRecordedRequirements()
 
 export const notStarted: LessonRecord = {
   cluster: "",

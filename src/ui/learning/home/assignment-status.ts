@@ -48,7 +48,6 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   // While a saved cluster is replayed, a run that has ended looks as if it were running.
   const isReplaying = useCurrentCluster(({ until }) => until !== undefined)
   const clusters = useSavedClusters((state) => state.clusters)
-  const isListed = useSavedClusters((state) => state.isListed)
   const openName = useCurrentCluster(({ activity }) => scenarioOfActivity(activity))
   // A start that was interrupted before it was saved cannot be returned to.
   const isSaved = useCurrentCluster(({ id }) => id !== "")
@@ -62,8 +61,6 @@ export function useAssignmentStatus(syllabus: Syllabus): (assignment: Assignment
   return (assignment) => {
     if (assignment.kind === "lesson") {
       const record = journeys[assignment.name]
-      // Part of the points of 0.2.0 is only in the lesson's cluster.
-      if (record && record.earned === undefined && !isListed) return { status: lessonStatus(record), isPending: true }
       const score = record && lessonScore(record)
       return { status: score?.passed ? "completed" : lessonStatus(record), result: score }
     }

@@ -29,7 +29,7 @@ async function loadPage() {
   modules.keepDraft()
   return {
     ...modules,
-    open: modules.assignActivity,
+    open: (activity: string): void => modules.currentCluster.setState({ activity }),
     updateFiles: (changes: Parameters<typeof modules.mergeFiles>[1]): void =>
       modules.world.setState(({ files }) => ({ files: modules.mergeFiles(files, changes) })),
     texts: (): string[] => [modules.draft.getState().scratch, ...modules.draft.getState().tabs.map(({ text }) => text)],
@@ -51,16 +51,6 @@ test("each activity has its own text and tabs, and only the sandbox starts with 
   expect(page.texts()).toEqual(["pod", "file"])
   page.open("scenario/dns")
   expect(page.texts()).toEqual(["dns"])
-})
-
-test("the text that a released version stored is the sandbox's, and the lesson in progress gets a copy", async () => {
-  browser.localStorage.setItem("orrery.draft", "old")
-  browser.localStorage.setItem("orrery.editor-tabs", JSON.stringify([{ path: "/a", text: "file", base: "" }]))
-  const page = await loadPage()
-  page.adoptReleasedText("lesson/pods")
-  expect(page.texts()).toEqual(["old", "file"])
-  page.setDraftText("changed in the lesson")
-  expect((await loadPage()).texts()).toEqual(["old", "file"])
 })
 
 test("saving keeps the files that another browser tab opened or edited", async () => {

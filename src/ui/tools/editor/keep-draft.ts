@@ -2,11 +2,10 @@
 import sample from "../../../../lessons/examples/web.yaml?raw"
 import { sandboxActivity } from "../../cluster/saving/cluster-store.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
-import { draft, isPlaceholder, showBuffer, resetDraft, restoreTexts } from "./draft.ts"
+import { draft, showBuffer, resetDraft, restoreTexts } from "./draft.ts"
 import { storedActivities, StoredText, type EditorText } from "./stored-text.ts"
 import { tabsWithTask } from "./task.ts"
 import { openActivity } from "../../navigation/open-activity.ts"
-import { assignActivity, currentCluster } from "../../cluster/saving/current-cluster.ts"
 import { reportSave } from "../../cluster/saving/failed-saves.ts"
 
 /** An activity's texts and active tab, as of the last save. They stay in memory because storage may be full. */
@@ -103,16 +102,4 @@ export function updateEditorText(activity: string, update: (text: EditorText) =>
   }
   editor.text = update(editor.text)
   save(editor)
-}
-
-/**
- * Releases up to 0.2.0 stored one text, which is now the sandbox's, and no activity with a cluster. If the open cluster is
- * one of theirs, this gives it to `activity` with a copy of that text.
- */
-export function adoptReleasedText(activity: string): void {
-  if (currentCluster.getState().activity !== sandboxActivity) return
-  assignActivity(activity)
-  if (storedActivities().includes(activity)) return
-  const { scratch, tabs } = editorTextOf(sandboxActivity)
-  updateEditorText(activity, () => ({ scratch: isPlaceholder(scratch) ? "" : scratch, tabs }))
 }

@@ -15,7 +15,6 @@ const tabsKey = "editor-tabs"
 const ownKey = "editor"
 const activeKey = "editor-active"
 
-/** The sandbox has the keys in which releases up to 0.2.0 stored their only text. */
 const keyIn = (activity: string, key: string): string => (activity === sandboxActivity ? key : `${key}/${activity}`)
 
 /** The activities other than the sandbox that have stored a text. */

@@ -4,12 +4,11 @@ import { readTerminal, storeTerminal, type StoredShell } from "./stored-terminal
 
 const shells = (line: string): StoredShell[] => [{ line, entries: [], number: 1, isShown: true }]
 
-test("each cluster keeps its terminal, including the one that a released version stored", () => {
+test("each cluster keeps its terminal", () => {
   vi.stubGlobal("sessionStorage", new FakeStorage())
   onTestFinished(() => void vi.unstubAllGlobals())
-  sessionStorage.setItem("orrery.terminal", JSON.stringify({ cluster: "old", shells: shells("ls") }))
   storeTerminal("a", shells("first"))
   storeTerminal("b", shells("pwd"))
   storeTerminal("a", shells("second"))
-  expect(["old", "a", "b", "new"].map(readTerminal)).toEqual([shells("ls"), shells("second"), shells("pwd"), []])
+  expect(["a", "b", "new"].map(readTerminal)).toEqual([shells("second"), shells("pwd"), []])
 })

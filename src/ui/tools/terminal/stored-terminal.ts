@@ -12,8 +12,6 @@ export interface StoredShell extends Scrollback {
 }
 
 const key = "terminals"
-/** Releases up to 0.2.0 stored only the open cluster's terminal. */
-const releasedKey = "terminal"
 const clustersMax = 10
 /** The most characters for all clusters together. The editor needs room in sessionStorage too. */
 const storedMax = 2_000_000
@@ -26,15 +24,13 @@ export function storeTerminal(cluster: string, shells: readonly StoredShell[]): 
   const terminals = [{ cluster, shells: trimmed }, ...storedTerminals().filter((each) => each["cluster"] !== cluster)]
   for (let count = Math.min(terminals.length, clustersMax); count > 0; count--) {
     const text = JSON.stringify(terminals.slice(0, count))
-    if ((count === 1 || text.length <= storedMax) && tabStorage.setItem(key, text))
-      return tabStorage.removeItem(releasedKey)
+    if ((count === 1 || text.length <= storedMax) && tabStorage.setItem(key, text)) return
   }
   tabStorage.removeItem(key)
 }
 
 /** The most recently used first. */
-const storedTerminals = (): readonly JsonObject[] =>
-  [tabStorage.getJson(key), tabStorage.getJson(releasedKey)].flat().filter(isObject)
+const storedTerminals = (): readonly JsonObject[] => [tabStorage.getJson(key)].flat().filter(isObject)
 
 /** The shells that this tab last had in a cluster. */
 export function readTerminal(cluster: string): readonly StoredShell[] {

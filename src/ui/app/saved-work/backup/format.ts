@@ -27,20 +27,20 @@ interface KeptText {
 }
 
 export interface BackupContents extends Work {
-  /** The counts of exam attempts, the latest quiz and the chosen path. Backups of 0.2.0 lack them. */
-  readonly attempts?: JsonObject
-  readonly quiz?: Json
+  /** The counts of exam attempts, the latest quiz and the chosen path. */
+  readonly attempts: JsonObject
+  readonly quiz: Json
   readonly path?: string
   readonly imports: readonly Imported[]
   /** The editor's texts in the sandbox. */
   readonly editor: EditorText
-  /** The editor's texts in the other activities, and the texts typed in lessons' steps. Earlier backups lack both. */
-  readonly editors?: readonly ActivityText[]
-  readonly keptTexts?: readonly KeptText[]
-  /** The drafts of the scenario builder. Earlier backups lack them. */
-  readonly drafts?: readonly StoredDraft[]
-  /** The saved queries of the Metrics view. Earlier backups lack them. */
-  readonly queries?: readonly string[]
+  /** The editor's texts in the other activities, and the texts typed in lessons' steps. */
+  readonly editors: readonly ActivityText[]
+  readonly keptTexts: readonly KeptText[]
+  /** The drafts of the scenario builder. */
+  readonly drafts: readonly StoredDraft[]
+  /** The saved queries of the Metrics view. */
+  readonly queries: readonly string[]
   readonly settings: JsonObject
   /** The flags of exam tasks, as they are stored. */
   readonly taskMarks: readonly Json[]
@@ -122,7 +122,8 @@ function isActivityText(value: Json): boolean {
 export function readBackup(content: string): Result<BackupRead> {
   const parsed = parseFile(content)
   if (!parsed.ok) return parsed
-  const file = parsed.value
+  // Earlier backups lack these parts.
+  const file: JsonObject = { attempts: {}, editors: [], keptTexts: [], drafts: [], queries: [], ...parsed.value }
   const skipped: string[] = []
   function part(name: string): JsonObject {
     const value = file[name]
@@ -144,17 +145,17 @@ export function readBackup(content: string): Result<BackupRead> {
     ...(isText(file["course"]) && { course: textAt(file, "course") }),
     ...(isText(file["student"]) && { student: textAt(file, "student").slice(0, studentMax) }),
     ...(isText(file["path"]) && { path: textAt(file, "path") }),
-    ...("attempts" in file && { attempts: part("attempts") }),
+    attempts: part("attempts"),
     ...("runs" in file && { runs: readRunRecords(file["runs"]) }),
-    ...("quiz" in file && { quiz: file["quiz"] }),
+    quiz: file["quiz"] ?? null,
     clusters: entries("clusters", file["clusters"], isCluster),
     progress: "error" in progress ? noProgress : progress.progress,
     imports: entries("imports", file["imports"], isImport),
     editor: { scratch: typeof scratch === "string" ? scratch : "", tabs: entries("editor.tabs", tabs, isTab) },
-    ...("editors" in file && { editors: entries<ActivityText>("editors", file["editors"], isActivityText) }),
-    ...("keptTexts" in file && { keptTexts: entries<KeptText>("keptTexts", file["keptTexts"], isKeptText) }),
-    ...("drafts" in file && { drafts: entries<StoredDraft>("drafts", file["drafts"], isDraft) }),
-    ...("queries" in file && { queries: entries<string>("queries", file["queries"], isText) }),
+    editors: entries("editors", file["editors"], isActivityText),
+    keptTexts: entries("keptTexts", file["keptTexts"], isKeptText),
+    drafts: entries("drafts", file["drafts"], isDraft),
+    queries: entries("queries", file["queries"], isText),
     settings: part("settings"),
     taskMarks: entries("taskMarks", file["taskMarks"], isObject),
     history: { laptop: entries("history.laptop", laptop, isText), node: entries("history.node", node, isText) },

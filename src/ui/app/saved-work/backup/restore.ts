@@ -9,6 +9,7 @@ import { markTasks, parseTaskMarks, readTaskMarks } from "../../../learning/scen
 import { restoreSettings } from "../../../view-state/settings.ts"
 import { historyOf } from "../../../tools/terminal/history.ts"
 import { readBackup, type BackupContents } from "./format.ts"
+import { migrateWork } from "../migrations/migrations.ts"
 import { mergeClusters, mergeEditor } from "./merge.ts"
 import { currentWork, type Work } from "../../../learning/course/work.ts"
 import { restoreAttemptCounts } from "../../../learning/scenario/attempts/exam-count.ts"
@@ -39,7 +40,7 @@ export async function restoreBackup(text: string): Promise<void> {
 async function restore(text: string): Promise<Notice> {
   const read = readBackup(text)
   if (!read.ok) return { say: "backupUnreadable", values: { message: read.error } }
-  const { contents, skipped } = read.value
+  const [contents, skipped] = [migrateWork(read.value.contents), read.value.skipped]
   const own = await currentWork()
   if (own.course !== undefined && contents.course !== undefined && own.course !== contents.course)
     return { say: "backupOfOtherCourse", values: { theirs: contents.course, ours: own.course } }
@@ -47,13 +48,13 @@ async function restore(text: string): Promise<Notice> {
   const written = await Promise.all(added.map((cluster) => clusterStore.put(withExamClock(cluster))))
   await refreshClusters()
   restoreProgress(withClusterIds(contents.progress, ids))
-  written.push(await restoreImports(contents.imports), restoreDrafts(contents.drafts ?? []))
+  written.push(await restoreImports(contents.imports), restoreDrafts(contents.drafts))
   const student = nameAfterRestore(own, contents)
   setStudent(student)
-  restoreAttemptCounts(contents.attempts ?? {})
+  restoreAttemptCounts(contents.attempts)
   if (contents.runs?.length) addRuns(contents.runs)
-  restoreAttempt(contents.quiz ?? null)
-  if (contents.queries?.length) saveQueries(contents.queries)
+  restoreAttempt(contents.quiz)
+  if (contents.queries.length > 0) saveQueries(contents.queries)
   if (chosenPath.getState() === "") followPath(contents.path)
   restoreEditor(contents)
   restoreTaskMarks(contents, ids)
@@ -76,7 +77,7 @@ function nameAfterRestore({ student: own = "", progress, runs = [] }: Work, { st
   return hasResults ? own || theirs : theirs || own
 }
 
-function restoreEditor({ editor, editors = [], keptTexts = [] }: BackupContents): void {
+function restoreEditor({ editor, editors, keptTexts }: BackupContents): void {
   for (const backup of [{ ...editor, activity: sandboxActivity }, ...editors])
     updateEditorText(backup.activity, (own) => mergeEditor(own, backup, isPlaceholder))
   for (const { name, text } of keptTexts) restoreKeptText(name, text)

@@ -10,7 +10,6 @@ import { folderOf, lessonOf, loadLesson, versionInProgress } from "./load-lesson
 import { loadOpening } from "./openings.ts"
 import { notStarted, progressStore, setLessonRecord } from "../../course/progress.ts"
 import { keepOpenFiles } from "../../../tools/editor/files/actions.ts"
-import { adoptReleasedText } from "../../../tools/editor/keep-draft.ts"
 import { resetManifests } from "../../../tools/editor/kept-text.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { courseHome, type DestinationOf } from "../../../navigation/destination.ts"
@@ -75,7 +74,6 @@ export async function routeLesson(
   setLessonRecord(lesson.id, { ...continuedRecord(lesson, lessonRecordOf(lesson)), openedAt: Date.now() })
   creditUnaidedTasks(lesson)
   if (outcome === "open" && hasSetup()) {
-    adoptReleasedText(lessonActivity(lesson.id))
     // A lab's commands run on one of its machines, which come with the first frame.
     if (lesson.lab) await waitUntil([world], () => world.getState().hosts.size > 0, signal)
     return opened(lesson, true)
