@@ -40,7 +40,7 @@ export function lessonDifferences(lesson: Lesson, { saved }: LessonRecording): r
 
 function differencesIn({ topology, inputs, commits, now, outcomes }: TrustedRun): readonly OutcomeDifference[] {
   if (!outcomes) return []
-  const { world } = openReplay(topology, inputs, commits)
+  const { world } = openReplay(topology, inputs, commits, now)
   const end = Math.min(now, (inputs.at(-1)?.at ?? 0) + idleMax, replayMax)
   while (world.now < end) {
     world.run(micros(Math.min(end, world.now + stride)))

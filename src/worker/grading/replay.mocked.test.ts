@@ -7,25 +7,27 @@ import { hasOtherHistory, openingTime, replayRun, type TrustedRun } from "./repl
 
 type Recorded = { inputs: Record<string, object>[] }
 
-vi.mock("../../core/sim/world.ts", () => ({
-  World: class {
-    now = 0
-    plan = { endsAt: Infinity }
-    kernels = [
-      { inspect: () => [{ ...this.plan, runState: this.now >= this.plan.endsAt ? { endedAt: this.now } : {} }] },
-    ]
-    addInputs = ([plan]: object[]) => Object.assign(this.plan, plan)
-    run = (until: number) => (this.now = until)
-    input = () => (this.plan.endsAt = this.now)
-    hash = () => `at ${this.now}`
-    takeOutputs = () => []
-  },
-}))
+class Clock {
+  now = 0
+  plan = { endsAt: Infinity }
+  kernels = [{ inspect: () => [{ ...this.plan, runState: this.now >= this.plan.endsAt ? { endedAt: this.now } : {} }] }]
+  run = (until: number) => (this.now = until)
+  input = () => (this.plan.endsAt = this.now)
+  hash = () => `at ${this.now}`
+  takeOutputs = () => []
+
+  constructor({ inputs: [plan] }: Recorded) {
+    Object.assign(this.plan, plan)
+  }
+}
+
 vi.mock("../../world/scenarios/view.ts", () => ({
   viewScenarioRun: ({ opensAt = 0, ...plan }, now: number) =>
     now < opensAt ? { status: "setting" } : { ...plan, status: "playing", openedAt: opensAt, pointsMax: 10, now },
 }))
-vi.mock("../../world/cluster/cluster.ts", () => ({ openCluster: () => ({}) }))
+vi.mock("../../world/cluster/cluster.ts", () => ({
+  worldToReplay: (_: Topology, recorded: Recorded) => new Clock(recorded),
+}))
 vi.mock("../../world/cluster/engine-id.ts", () => ({ engineId: "own" }))
 vi.mock("../../world/cluster/hosts.ts", () => ({ scenarioRunnerOf: () => 0 }))
 vi.mock("../../world/cluster/topology.ts", () => ({ readTopology: (topology: object) => topology }))

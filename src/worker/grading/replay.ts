@@ -1,12 +1,12 @@
 import { assert } from "../../core/base/assert.ts"
 import { minutes, never, plus, seconds, type Micros } from "../../core/base/time.ts"
-import { openCluster } from "../../world/cluster/cluster.ts"
+import { worldToReplay } from "../../world/cluster/cluster.ts"
 import { epochMicros } from "../../world/cluster/epoch.ts"
 import { readTopology, type Topology } from "../../world/cluster/topology.ts"
 import { runnerStateIn, type RunnerState } from "../../world/scenarios/run-state.ts"
 import { viewScenarioRun, type ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Input, Saved } from "../../core/sim/recording.ts"
-import { World } from "../../core/sim/world.ts"
+import type { World } from "../../core/sim/world.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { compareDecided, compareOutcomes, type OutcomeDifference } from "../../world/cluster/outcomes.ts"
 import { commitsOf, inputsOf } from "../../world/cluster/recording/branch-inputs.ts"
@@ -53,10 +53,14 @@ interface Replay {
   readonly view: () => ScenarioRunView | undefined
 }
 
-/** A new cluster that will receive these inputs. */
-export function openReplay(topology: Topology, inputs: readonly Input[], commits: readonly CommitTime[] = []): Replay {
-  const world = new World(openCluster(topology, { epochMicros, shards: 1, commits }).setup)
-  world.addInputs(inputs)
+/** A cluster that will receive these inputs. It may have run already, but not past `until` or the first input. */
+export function openReplay(
+  topology: Topology,
+  inputs: readonly Input[],
+  commits: readonly CommitTime[] = [],
+  until: Micros = never,
+): Replay {
+  const world = worldToReplay(topology, { epochMicros, inputs, commits }, until)
   const runner = (): RunnerState | undefined => runnerStateIn(world.kernels[0] as Kernel)
   const view = (): ScenarioRunView | undefined => {
     const state = runner()
@@ -80,7 +84,7 @@ export function hasOtherHistory(saved: Saved): boolean {
   if (saved.engine !== engineId || saved.hash === undefined || saved.now > replayMax) return false
   const topology = readTopology({ ...saved.topology, seed: saved.seed })
   if ("error" in topology) return true
-  const { world } = openReplay(topology, inputsOf(saved, saved.branch), commitsOf(saved, saved.branch))
+  const { world } = openReplay(topology, inputsOf(saved, saved.branch), commitsOf(saved, saved.branch), saved.now)
   while (world.now < saved.now) {
     world.run(Math.min(saved.now, plus(world.now, stride)) as Micros)
     world.takeOutputs()
@@ -137,7 +141,7 @@ function lastDeadline(run: ScenarioRunView | undefined, handedInAt: number): num
 }
 
 function replayToSaving({ topology, inputs, commits, now, outcomes }: TrustedRun): SavedMoment {
-  const { world, runner, view } = openReplay(topology, inputs, commits)
+  const { world, runner, view } = openReplay(topology, inputs, commits, now)
   const runUntilOver = (limit: number): void => {
     while (world.now < limit && runner()?.runState?.endedAt === undefined) {
       if (world.now > replayMax) throw new Error("the run is longer than 12 simulated hours")

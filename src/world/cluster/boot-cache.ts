@@ -27,7 +27,8 @@ export function* bootInSlices(
   eventsMax: number,
 ): Generator<void, World> {
   const { epochMicros, strict, unhashed, hosts } = setup
-  const key = JSON.stringify([topology, epochMicros, strict, unhashed, hosts.map(({ name }) => name), until])
+  const machines = hosts.map(({ name, units }) => [name, units])
+  const key = JSON.stringify([topology, epochMicros, strict, unhashed, machines, until])
   const checkpoint = checkpoints.get(key) ?? (yield* runBoot(setup, until, eventsMax))
   checkpoints.delete(key)
   if (topology.nodes <= nodesMax) checkpoints.set(key, checkpoint)

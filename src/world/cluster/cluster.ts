@@ -5,8 +5,10 @@ import { defaultLatencies, floorBetweenHosts } from "../../machine/net/places.ts
 import type { Setup } from "../../core/sim/kernel-api.ts"
 import type { Recording } from "../../core/sim/recording.ts"
 import { World, type Split } from "../../core/sim/world.ts"
+import { bootedWorld } from "./boot-cache.ts"
 import { engineId } from "./engine-id.ts"
 import { withSeededEtcd } from "./etcd/seeded.ts"
+import { headStart } from "./epoch.ts"
 import { hostsOf, shardOf } from "./hosts.ts"
 import { withOperatingSystem, withResolver } from "./operating-system.ts"
 import { noteOutcome } from "./outcomes.ts"
@@ -84,10 +86,24 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
 export function replay(recording: Recording, until: Micros): World | { readonly error: string } {
   const topology = readTopology({ ...recording.topology, seed: recording.seed })
   if ("error" in topology) return topology
-  const { setup } = openCluster(topology, { epochMicros: recording.epochMicros, shards: 1, commits: recording.commits })
-  const world = new World(setup)
-  world.addInputs(recording.inputs)
+  const world = worldToReplay(topology, recording, until)
   world.run(until)
+  return world
+}
+
+/**
+ * A world that will receive a recording's inputs, for a replay that goes at least to `until`. It starts as a copy of a
+ * booted cluster if nothing was recorded in the first minute, and otherwise at time 0.
+ */
+export function worldToReplay(
+  topology: Topology,
+  { epochMicros, inputs, commits = [] }: Pick<Recording, "epochMicros" | "inputs" | "commits">,
+  until: Micros,
+): World {
+  const { setup } = openCluster(topology, { epochMicros, shards: 1, commits })
+  const isAfterBoot = until >= headStart && [...inputs, ...commits].every(({ at }) => at > headStart)
+  const world = isAfterBoot ? bootedWorld(topology, setup, headStart) : new World(setup)
+  world.addInputs(inputs)
   return world
 }
 
