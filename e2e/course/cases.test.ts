@@ -1,19 +1,15 @@
 // A learner who has not understood a lesson must not be able to tell a right change from a wrong one by its form.
-import { assert, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { checkCase } from "../../src/cli/check-case.ts"
-import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
+import { builtinLessons, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
 import { plainText } from "../../src/teaching/lessons/choices.ts"
 import { approval, type Case } from "../../src/teaching/lessons/contract.ts"
 import { flattenInlines, inlinesIn } from "../../src/teaching/lessons/expressions.ts"
-import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
+import { lessonIn } from "./read-lessons.ts"
 
 const lessons = lessonFoldersIn(builtinLessons)
   .filter((folder) => !folder.endsWith("template"))
-  .map((folder) => {
-    const lesson = readLesson(filesIn(folder))
-    assert("steps" in lesson, `${folder}: ${JSON.stringify(lesson)}`)
-    return lesson
-  })
+  .map(lessonIn)
 const reviews = lessons.flatMap(({ cases = [] }) => cases.filter(({ review }) => review))
 const isRight = ({ question }: Case): boolean => question.truth === approval
 

@@ -1,19 +1,15 @@
 import { basename } from "node:path"
 import { expect, test } from "vitest"
-import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
+import { builtinLessons, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
 import type { Direction } from "../../src/world/scenarios/direction.ts"
 import type { Lesson } from "../../src/teaching/lessons/contract.ts"
-import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
+import { lessonIn } from "./read-lessons.ts"
 
 /** The numbers in the folders' names put them in the order of the course. */
 const lessons: readonly Lesson[] = lessonFoldersIn(builtinLessons)
   .filter((folder) => /^\d/.test(basename(folder)))
   .toSorted()
-  .map((folder) => {
-    const lesson = readLesson(filesIn(folder))
-    if ("problems" in lesson) throw new Error(`${folder}: ${JSON.stringify(lesson.problems)}`)
-    return lesson
-  })
+  .map(lessonIn)
 
 const idsWhere = (among: readonly Lesson[], holds: (opening: Direction) => boolean): readonly string[] =>
   among.filter(({ diagram }) => holds(diagram ?? {})).map(({ id }) => id)

@@ -1,18 +1,13 @@
 // Checks of all built-in lessons that need no cluster.
 import { globSync } from "node:fs"
 import { basename } from "node:path"
-import { assert, expect, test } from "vitest"
+import { expect, test } from "vitest"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
 import { claimsOf, readEvidence } from "../../src/teaching/lessons/check/evidence.ts"
 import { choiceWarnings, shownChoices } from "../../src/teaching/lessons/choices.ts"
-import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
+import { lessonIn } from "./read-lessons.ts"
 
-const lessons = lessonFoldersIn(builtinLessons).map((folder) => {
-  const files = filesIn(folder)
-  const lesson = readLesson(files)
-  assert("steps" in lesson, `${folder}: ${JSON.stringify(lesson)}`)
-  return { ...lesson, files }
-})
+const lessons = lessonFoldersIn(builtinLessons).map((folder) => ({ ...lessonIn(folder), files: filesIn(folder) }))
 
 const predictions = lessons.flatMap((lesson) =>
   lesson.steps.flatMap((step) => (step.type === "predict" && step.choices.length > 0 ? [{ lesson, step }] : [])),

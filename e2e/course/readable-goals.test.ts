@@ -1,15 +1,15 @@
 // An instructor should be able to read a built-in goal and copy it.
 import { load } from "js-yaml"
-import { assert, expect, test } from "vitest"
-import { builtinLessons, filesIn, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
+import { expect, test } from "vitest"
+import { builtinLessons, lessonFoldersIn } from "../../src/cli/lesson-folders.ts"
 import { loadCatalogue } from "../../src/cli/incident/catalogue.ts"
 import { loadBank } from "../../src/cli/tasks/bank.ts"
 import { listAt } from "../../src/core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../src/core/base/json.ts"
 import { parse, type Node } from "../../src/core/cel/syntax.ts"
-import { readLesson } from "../../src/teaching/lessons/read/lesson.ts"
 import { builtinScenarios } from "../../src/tooling/archive/scenarios.ts"
 import { variantsOf } from "./task-variants.ts"
+import { lessonIn } from "./read-lessons.ts"
 
 function expressionsIn(part: JsonObject): readonly string[] {
   const own = [part["expect"], part["when"], ...Object.values(isObject(part["let"]) ? part["let"] : {})]
@@ -19,11 +19,7 @@ function expressionsIn(part: JsonObject): readonly string[] {
   return [...own.filter((each) => typeof each === "string"), ...inner]
 }
 
-const lessons = lessonFoldersIn(builtinLessons).map((folder) => {
-  const lesson = readLesson(filesIn(folder))
-  assert("script" in lesson, folder)
-  return lesson
-})
+const lessons = lessonFoldersIn(builtinLessons).map(lessonIn)
 // A placeholder can stand for an operator, so tasks are filled in. Those of incidents are only names and numbers.
 const tasks = loadBank().map((task): JsonObject => {
   const { checks, guard = [], let: values = {} } = variantsOf(task)[0]!.tasks[0]!.fields

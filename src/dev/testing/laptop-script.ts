@@ -1,4 +1,5 @@
 import { seconds, type Micros } from "../../core/base/time.ts"
+import { bootedWorld } from "../../world/cluster/boot-cache.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
@@ -16,12 +17,9 @@ export class LaptopScript {
 
   /** Optionally resumes from a checkpoint, at which `entered` commands had been entered. */
   constructor(from?: WorldCheckpoint, entered = 0) {
-    this.world = new World(
-      openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup,
-      from ? { from } : {},
-    )
+    const { setup } = openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true })
+    this.world = from ? new World(setup, { from }) : bootedWorld(topology, setup, seconds(15))
     this.#entered = entered
-    if (!from) this.run(15)
   }
 
   /** The number of commands entered so far. */

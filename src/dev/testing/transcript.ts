@@ -2,6 +2,7 @@ import { assert } from "../../core/base/assert.ts"
 import { isObject, type Json, type JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import type { Audit, AuditEntry } from "../../kubernetes/apiserver/audit.ts"
+import { bootedWorld } from "../../world/cluster/boot-cache.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { changesAfter, objectAt, type ObjectChange } from "../../world/cluster/observe.ts"
 import { programs } from "../../world/cluster/programs.ts"
@@ -13,6 +14,8 @@ import { World } from "../../core/sim/world.ts"
 import { admin, responsesOf, requestOf, scriptedClient } from "./apiserver.ts"
 import { describeWorkload } from "./describe-workload.ts"
 
+const bootDuration = seconds(10)
+
 /**
  * Runs a readable script on a cluster, and returns a transcript of the API writes and their authors, with lines such as
  * `31.0 kubelet:node-2 patch nodes/status node-2: ready True`.
@@ -23,7 +26,8 @@ import { describeWorkload } from "./describe-workload.ts"
  * HOST`; `cut HOST`, `heal HOST`; `GET|POST|PUT|PATCH|DELETE PATH JSON` as an administrator.
  */
 export class ClusterScript {
-  readonly world: World
+  #world: World
+  readonly #topology: Topology
   readonly #setup: Setup
   readonly #hidden: (line: string) => boolean
   readonly #lines: { readonly place: string; readonly text: string }[] = []
@@ -42,10 +46,12 @@ export class ClusterScript {
       readonly spare?: readonly string[]
     } = {},
   ) {
-    const { setup } = openCluster(
-      { ...defaultTopology, controlPlane: "processes", ...topology, seed: options.seed ?? 1 },
-      { epochMicros: 1_767_268_800_000_000, shards: 1, strict: options.strict ?? true },
-    )
+    this.#topology = { ...defaultTopology, controlPlane: "processes", ...topology, seed: options.seed ?? 1 }
+    const { setup } = openCluster(this.#topology, {
+      epochMicros: 1_767_268_800_000_000,
+      shards: 1,
+      strict: options.strict ?? true,
+    })
     const spares = (options.spare ?? []).map((program): HostSpec => spareOf(setup, program))
     this.#setup = {
       ...setup,
@@ -53,7 +59,12 @@ export class ClusterScript {
       programs: { ...programs, client: scriptedClient },
     }
     this.#hidden = (line) => options.hide?.test(line) === true
-    this.world = new World(this.#setup)
+    this.#world = new World(this.#setup)
+  }
+
+  /** A script that begins with `run` replaces it with a copy of a booted cluster. */
+  get world(): World {
+    return this.#world
   }
 
   /** Executes the script and returns its transcript. */
@@ -128,6 +139,10 @@ export class ClusterScript {
 
   #run(duration: Micros): void {
     const end = this.world.now + duration
+    if (this.world.now === 0 && this.world.inputs.length === 0 && duration >= bootDuration) {
+      this.#world = bootedWorld(this.#topology, this.#setup, bootDuration)
+      this.#collect()
+    }
     while (this.world.now < end) {
       this.world.run(Math.min(end, this.world.now + seconds(5)) as Micros)
       this.#collect()
