@@ -1,45 +1,61 @@
-import { matchesGlob } from "node:path"
+import { readFileSync } from "node:fs"
+import { relative } from "node:path"
 import { defineConfig, type TestUserConfig } from "vitest/config"
+import { BaseSequencer, type TestSpecification } from "vitest/node"
+import durations from "./config/test-durations.json" with { type: "json" }
 import { shareCompileCache } from "./src/tooling/compile-cache.ts"
 import { generate } from "./src/tooling/generate/generate.ts"
 import { filesToRun } from "./src/tooling/test-files.ts"
+import { secondsOf } from "./src/tooling/test-sample.ts"
 import { currentTier, titlesIn } from "./src/tooling/test-tiers.ts"
 
 shareCompileCache()
 generate()
 
-const files = filesToRun("{src,e2e}/**/*.test.{ts,tsx}")
-const matching = (...globs: string[]): string[] => files.filter((path) => globs.some((glob) => matchesGlob(path, glob)))
-
-/** These tests of the page run whole clusters and change no module's state, so they can share the faster modules. */
-const statelessPageTests = ["src/ui/instructor/builder/release.test.ts", "src/ui/learning/home/term.test.ts"]
-/** These tests mock modules, change their state or import components, so each file needs its own copies. */
-const isolated = matching(
-  "src/ui/**",
-  "src/**/*.mocked.test.ts",
-  "src/tooling/answers/causes.test.ts",
-  "e2e/compat/engine-changes.test.ts",
-  "e2e/options/options.test.ts",
-).filter((path) => !statelessPageTests.includes(path))
+const nodeLoadsEverything = { viteModuleRunner: false }
+const nodeLoadsEngine = {
+  deps: { external: [/\/src\/(core|machine|kubernetes|commands|world|teaching|worker)\/.*\.ts$/] },
+}
 
 /**
- * Options for the tests that share their modules. Node loads the engine itself, once per worker, because Vite's module
- * runner makes every call across modules slower.
+ * Node loads the engine itself, because Vite would transform it and make every call across modules slower. Vite loads
+ * only the page, which has JSX. The files of a project that is not isolated share one process for each core, with its
+ * engine and its booted clusters.
  */
-const shared = { isolate: false, experimental: { viteModuleRunner: false, nodeLoader: false } }
+const projects = {
+  engine: { isolate: false, experimental: { ...nodeLoadsEverything, nodeLoader: false } },
+  "engine-isolated": { experimental: nodeLoadsEverything },
+  page: { isolate: false, server: nodeLoadsEngine, setupFiles: ["src/dev/page-testing/fresh-modules.ts"] },
+  "page-isolated": { server: nodeLoadsEngine },
+} satisfies Record<string, TestUserConfig>
 
-const sharedIn = (folder: string): string[] => matching(`${folder}/**`).filter((path) => !isolated.includes(path))
+function projectOf(path: string): keyof typeof projects {
+  const source = readFileSync(path, "utf8")
+  const subject = path.startsWith("src/ui/") || /import.*\.tsx"/.test(source) ? "page" : "engine"
+  const changesProcess = /\bvi\.(mock|doMock|stubGlobal)\(|@vitest-environment|\/fake-browser\.ts"/.test(source)
+  return changesProcess ? `${subject}-isolated` : subject
+}
 
-const longest = matching("e2e/course/{lessons,*-in-depth}.test.ts")
+const files: Partial<Record<string, string[]>> = Object.groupBy(filesToRun("{src,e2e}/**/*.test.{ts,tsx}"), projectOf)
 
-// Vitest starts projects in the order of their names. Starting the longest files first, and then the others in e2e/,
-// leaves no core idle at the end.
-const projects: TestUserConfig[] = [
-  { name: "course", include: longest, ...shared },
-  { name: "e2e", include: sharedIn("e2e").filter((path) => !longest.includes(path)), ...shared },
-  { name: "src", include: sharedIn("src"), ...shared },
-  { name: "unshared", include: isolated },
-]
+/**
+ * Starts a project's longest files first, so that no core is idle at the end. The others keep the order of their paths,
+ * because neighbours often use the same booted cluster.
+ */
+class LongestFirst extends BaseSequencer {
+  override sort(specifications: TestSpecification[]): Promise<TestSpecification[]> {
+    const minutesOf = ({ moduleId }: TestSpecification): number =>
+      Math.round(secondsOf(relative(".", moduleId).replaceAll("\\", "/"), durations) / 60)
+    return Promise.resolve(
+      specifications.toSorted(
+        (a, b) =>
+          a.project.name.localeCompare(b.project.name) ||
+          minutesOf(b) - minutesOf(a) ||
+          a.moduleId.localeCompare(b.moduleId),
+      ),
+    )
+  }
+}
 
 export default defineConfig({
   test: {
@@ -57,7 +73,11 @@ export default defineConfig({
     },
     // Use every core; the default leaves one idle.
     maxWorkers: "100%",
-    projects: projects.map((test) => ({ extends: true, test })),
+    sequence: { sequencer: LongestFirst },
+    projects: Object.entries(projects).map(([name, options]) => ({
+      extends: true,
+      test: { name, include: files[name] ?? [], ...options },
+    })),
     // Generous, because a loaded two-core machine runs whole clusters slowly.
     testTimeout: currentTier === "long" ? 1_800_000 : 180_000,
     expect: { poll: { timeout: 30_000 } },

@@ -13,6 +13,10 @@ import * as hashes from "../../src/kubernetes/controllers/template-hash.ts"
 import { fixture } from "./fixtures.ts"
 import { evaluate, open, openLink } from "./headless.ts"
 
+vi.mock("../../src/core/api/kinds/core/pod/defaults.ts", { spy: true })
+vi.mock("../../src/kubernetes/controllers/template-hash.ts", { spy: true })
+
+const { podSpecDefaults } = await vi.importActual<typeof defaults>("../../src/core/api/kinds/core/pod/defaults.ts")
 const profile = profileOf({ profile: 2 })
 const podNames = (page: FakePage): Promise<unknown> => evaluate(page, "pods('app=web').map(p, p.name)")
 const line = (text: string) => ({ to: "laptop/terminal", body: { type: "terminal/line", run: text, line: text } })
@@ -40,7 +44,7 @@ beforeAll(async () => {
   saved = page.last("saved")?.saved
   link = page.last("shared")?.link ?? ""
 })
-afterEach(() => void vi.restoreAllMocks())
+afterEach(() => void vi.resetAllMocks().restoreAllMocks())
 
 // Recorded commands contain these names. If one changes, fix the engine and not the expected value.
 async function expectReleasedNames(): Promise<void> {
@@ -115,8 +119,7 @@ function addDaemonSet(): void {
 }
 
 function addDefault(): void {
-  const { podSpecDefaults } = defaults
-  vi.spyOn(defaults, "podSpecDefaults").mockImplementation((spec) => {
+  vi.mocked(defaults.podSpecDefaults).mockImplementation((spec) => {
     podSpecDefaults(spec)
     spec.enableServiceLinks ??= true
   })
@@ -136,7 +139,7 @@ test.each([
 })
 
 test("an action that turns out differently is reported @slow", async () => {
-  vi.spyOn(hashes, "templateHash").mockReturnValue("changed")
+  vi.mocked(hashes.templateHash).mockReturnValue("changed")
   expect((await open({ type: "link", link })).last("opened")?.differences).toEqual([
     {
       subject: `Action 2 (kubectl delete pod ${names[0]})`,
