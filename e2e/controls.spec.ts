@@ -29,7 +29,7 @@ async function expectControlsAtMost(page: Page, limit: number): Promise<void> {
   expect(names.length, names.join(" | ")).toBeLessThanOrEqual(limit)
 }
 
-test("the course home has at most 60 controls, on a first visit and on the longest path", async ({ page }) => {
+test("the course home has at most 60 controls, on a first visit and on the longest path @medium", async ({ page }) => {
   await page.goto("/?page=course")
   for (const id of ["course-continue", "course-search"]) await expect(page.getByTestId(id)).toBeInViewport({ ratio: 1 })
   await expectControlsAtMost(page, 60)
@@ -43,7 +43,9 @@ test("the course home has at most 60 controls, on a first visit and on the longe
   await expectControlsAtMost(page, 60)
 })
 
-test("each page that the home leads to takes the focus, survives a reload, and Back returns", async ({ page }) => {
+test("each page that the home leads to takes the focus, survives a reload, and Back returns @medium", async ({
+  page,
+}) => {
   await page.goto("/?page=course")
   const contents = { lessons: "Choose a goal", practice: "New CKAD exam", instructors: "Class sheet" }
   for (const [name, text] of Object.entries(contents)) {
@@ -57,7 +59,7 @@ test("each page that the home leads to takes the focus, survives a reload, and B
   }
 })
 
-test("the sandbox opens with at most 28 controls outside the diagram, with the header's five links", async ({
+test("the sandbox opens with at most 28 controls outside the diagram, with the header's five links @medium", async ({
   page,
 }) => {
   await page.goto("/?sandbox")
@@ -66,7 +68,7 @@ test("the sandbox opens with at most 28 controls outside the diagram, with the h
   await expectControlsAtMost(page, 28)
 })
 
-test("a view or tool appears with its content and stays, and the palette always has it", async ({ page }) => {
+test("a view or tool appears with its content and stays, and the palette always has it @medium", async ({ page }) => {
   const cluster = await EngineDriver.open(page)
   const later = page.getByTestId(/^(view-application|view-history|tab-events|tab-traffic|toggle-browser)$/)
   await expect(later).toHaveCount(0)
@@ -81,7 +83,7 @@ test("a view or tool appears with its content and stays, and the palette always 
   await expect(later).toHaveCount(5)
 })
 
-test("menus are short, and the main menu names History, What if? and the backup", async ({ page }) => {
+test("menus are short, and the main menu names History, What if? and the backup @medium", async ({ page }) => {
   await EngineDriver.open(page)
   await diagramItem(page, "node-1").waitFor()
   for (const menu of ["main-menu", "diagram-options", "file-menu", "examples", "menu-node-1"]) {
@@ -103,7 +105,7 @@ test("menus are short, and the main menu names History, What if? and the backup"
   await download(page.getByRole("menuitem", { name: "Download a backup" }))
 })
 
-test("on a phone, nested menus stay in the window", async ({ page }) => {
+test("on a phone, nested menus stay in the window @medium", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await EngineDriver.open(page)
   for (const submenu of ["clusters", "knowledge-menu"]) {

@@ -23,7 +23,7 @@ async function drop(page: Page, files: Readonly<Record<string, string>>): Promis
   await page.dispatchEvent("body", "drop", { dataTransfer })
 }
 
-test("a student takes an exam from a link, and the instructor grades it and opens the run", async ({
+test("a student takes an exam from a link, and the instructor grades it and opens the run @medium", async ({
   page,
   context,
 }) => {

@@ -84,7 +84,7 @@ const cases: readonly { readonly name: string; readonly seed: number; readonly a
 ]
 
 for (const { name, seed, actions } of sample(cases))
-  test(`two web workers and one Node thread compute the same history: ${name}`, async ({ page }) => {
+  test(`two web workers and one Node thread compute the same history: ${name} @medium`, async ({ page }) => {
     // Open the mock engine's page, because it has the site's origin and starts no cluster of its own.
     await openMockEngine(page)
     const script = readdirSync("e2e/output/site/assets").find((file) => file.startsWith("engine.worker"))

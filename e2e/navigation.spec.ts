@@ -35,7 +35,7 @@ async function expectSaved(page: Page, ...names: readonly string[]): Promise<voi
 }
 
 for (const [kind, tier] of [
-  ["link", ""],
+  ["link", " @medium"],
   ["file", " @long"],
 ] as const)
   test(`a cut-off ${kind} and then the whole one leave both clusters saved${tier}`, async ({

@@ -26,7 +26,7 @@ async function holdReplay(page: Page): Promise<void> {
   })
 }
 
-test("a reload keeps a command that IndexedDB never got, and the terminal; a line typed meanwhile runs", async ({
+test("a reload keeps a command that IndexedDB never got, and the terminal; a line typed meanwhile runs @medium", async ({
   page,
   cluster,
   terminal,
@@ -68,7 +68,7 @@ test("a line typed as a link begins to open runs in the link's cluster @long", a
   await terminal.expectText(/-o name\nnamespace\/shared\n/)
 })
 
-test("two tabs keep their scratch texts, and full storage shows a notice", async ({ page, context }) => {
+test("two tabs keep their scratch texts, and full storage shows a notice @medium", async ({ page, context }) => {
   const other = await context.newPage()
   for (const tab of [page, other]) {
     await tab.setViewportSize(phone)

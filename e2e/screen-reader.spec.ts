@@ -21,7 +21,7 @@ async function enter(page: Page, line: string): Promise<void> {
   await commandLine(page).press("Enter")
 }
 
-test("a lesson speaks its steps, its commands' output and what the diagram draws", async ({ page }) => {
+test("a lesson speaks its steps, its commands' output and what the diagram draws @medium", async ({ page }) => {
   const announcements = await Announcements.record(page)
   await page.goto("/?lesson=desired-state")
   await expect(page.getByTestId("current-step")).toContainText("A sale starts tonight")

@@ -24,7 +24,7 @@ async function headerOf(page: Page, address: string): Promise<unknown> {
   )
 }
 
-test("the header stays in place from page to page, on a laptop and on a phone", async ({ page }) => {
+test("the header stays in place from page to page, on a laptop and on a phone @medium", async ({ page }) => {
   for (const size of [phone, laptop]) {
     await page.setViewportSize(size)
     const expected = await headerOf(page, "/glossary/")
@@ -33,7 +33,7 @@ test("the header stays in place from page to page, on a laptop and on a phone", 
   }
 })
 
-test("on a phone, a lesson says what Orrery is, and its menu has the header's links", async ({ page }) => {
+test("on a phone, a lesson says what Orrery is, and its menu has the header's links @medium", async ({ page }) => {
   await page.setViewportSize(phone)
   await page.goto("/?lesson=start")
   await expect(page.getByTestId("way")).toBeVisible()
@@ -48,7 +48,7 @@ test("on a phone, a lesson says what Orrery is, and its menu has the header's li
 test.describe("without JavaScript", () => {
   test.use({ javaScriptEnabled: false })
 
-  test("the first page says what Orrery is, and leads to the lessons", async ({ page }) => {
+  test("the first page says what Orrery is, and leads to the lessons @medium", async ({ page }) => {
     await page.goto("/")
     await expect(page.locator("h1")).toBeInViewport()
     await page.locator("main a").first().click()

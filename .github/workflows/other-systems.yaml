@@ -29,7 +29,7 @@ jobs:
       with:
         node-version: 26
     - run: npm ci
-    - run: npm test
+    - run: npm test -- --medium
     - if: failure()
       uses: actions/upload-artifact@v6
       with:

@@ -26,7 +26,7 @@ test.each([
 const code = "incident-b1-0"
 const { topology, script } = samples.get(code)!
 
-test("a run from before an erratum has today's rules, and keeps the version that a course accepts", () => {
+test("a run from before an erratum has today's rules, and keeps the version that a course accepts @medium", () => {
   const today = sampleOf(code)
   expect(rulesHash(topology, script)).toBe(rulesHash(today.topology, today.script))
   expect(writtenRulesHash(topology, script)).not.toBe(writtenRulesHash(today.topology, today.script))

@@ -17,7 +17,7 @@ test("every released experiment keeps its lesson's folder and its id, by which i
   expect(released.filter((each) => !currentSourceOf(each)).map(({ folder, id }) => `${folder}/${id}`)).toEqual([])
 })
 
-test("a version of an experiment gets the values of its own and of earlier releases", () => {
+test("a version of an experiment gets the values of its own and of earlier releases @medium", () => {
   const version = (rps: number): ExperimentSource => ({ file: "a", files: { a: `spec: {traffic: [{rps: ${rps}}]}` } })
   const releases = [1, 2].map((n) => ({
     engine: `engine-${n}`,

@@ -52,7 +52,7 @@ test("work on a file that names no profile is still graded on each earlier defau
   expect(earlierDefaultProfiles).toEqual([1, ...sinceFilesGetTheLatest])
 })
 
-test("the built-in lessons and scenarios name their profile, so that their archived copies keep it", () => {
+test("the built-in lessons and scenarios name their profile, so that their archived copies keep it @medium", () => {
   const texts = globSync("lessons/**/*.{md,yaml}")
     .filter((path) => basename(path) !== "scenario.yaml" && !path.includes("practice"))
     .map((path) => [basename(path), readFileSync(path, "utf8")] as const)

@@ -6,7 +6,7 @@ import { evaluate, open, openLink, shownPods } from "./headless.ts"
 
 const wholeSeconds = (micros: number): number => Math.floor(micros / 1e6)
 
-test("link-delete-pod: commands still find their Pods by generated name", async () => {
+test("link-delete-pod: commands still find their Pods by generated name @medium", async () => {
   const page = await openLink("link-delete-pod.txt")
   const pods = await shownPods(page)
   const { now } = await page.frame()
@@ -35,11 +35,11 @@ async function expectCrash(page: FakePage): Promise<void> {
   expect(new Set(failing.flatMap((span) => Object.keys(span.failing)))).toEqual(new Set([`${String(address)}:80`]))
 }
 
-test("link-crash-traffic: requests fail at the Pod on the crashed node", async () => {
+test("link-crash-traffic: requests fail at the Pod on the crashed node @medium", async () => {
   await expectCrash(await openLink("link-crash-traffic.txt"))
 })
 
-test("link-scenario: the zone outage is in progress", async () => {
+test("link-scenario: the zone outage is in progress @medium", async () => {
   const page = await openLink("link-scenario.txt")
   const { now, hosts, scenarioRun } = await page.frame()
   expect(wholeSeconds(now)).toBe(188)
@@ -65,7 +65,7 @@ test("recording-fork: both branches open", async () => {
   await expectCrash(page)
 })
 
-test("browser-storage: all three clusters open, and the lesson's delete is done", async () => {
+test("browser-storage: all three clusters open, and the lesson's delete is done @medium", async () => {
   const passed = []
   for (const { saved } of Object.values(browserStorage.indexedDB.entries)) {
     const { scenarioRun } = await (await open({ type: "saved", saved })).frame()
@@ -74,7 +74,7 @@ test("browser-storage: all three clusters open, and the lesson's delete is done"
   expect(passed).toEqual([[], ["replaced"], undefined])
 })
 
-test("a saved lesson cluster takes on a goal that the lesson has gained since", async () => {
+test("a saved lesson cluster takes on a goal that the lesson has gained since @medium", async () => {
   const entry = browserStorage.indexedDB.entries[browserStorage.sessionStorage["orrery.cluster"] ?? ""]
   const page = await open({ type: "saved", saved: entry?.saved })
   const goals = [

@@ -43,7 +43,7 @@ test("a misspelt parameter and Markdown in a task get warnings with their lines"
   ])
 })
 
-test("kubectl, Kustomize and Helm name a no-break space", () => {
+test("kubectl, Kustomize and Helm name a no-break space @medium", () => {
   const cluster = boot(read(input("node-size-number.yaml")).scenario.topology)
   cluster.command("mkdir -p c/templates && cat > c/templates/a.yaml", { stdin: input("no-break-space.yaml") })
   cluster.command("echo '{apiVersion: v2, name: c, version: 1.0.0}' > c/Chart.yaml")

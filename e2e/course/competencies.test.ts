@@ -168,7 +168,7 @@ function checkedIn(folder: string): string {
   return JSON.stringify([goals, code, solutions.map(([, text]) => text)])
 }
 
-test("a lesson names a competency only if one of its checked tasks practises it", () => {
+test("a lesson names a competency only if one of its checked tasks practises it @medium", () => {
   expect(lessons.flatMap(({ id, folder, exam = [] }) => unsupported(id, exam, checkedIn(folder)))).toEqual([])
 })
 

@@ -48,7 +48,7 @@ const why = (cluster: HeadlessCluster): string => diagnosisText(cluster, "pods/d
 const accessLog = (cluster: HeadlessCluster, pod: string): readonly string[] =>
   act(cluster, `kubectl logs ${pod}`).match(/GET .*/g) ?? []
 
-test("a failed call is retried under one request ID, and only the log has the error", () => {
+test("a failed call is retried under one request ID, and only the log has the error @medium", () => {
   const cluster = tiers("CALL_RETRIES=2")
   expect(act(cluster, "curl -s front:8080/broken")).toBe("502 Bad Gateway\n")
   const [line = ""] = accessLog(cluster, "front")
@@ -59,7 +59,7 @@ test("a failed call is retried under one request ID, and only the log has the er
   expect(why(cluster)).toMatch(/every request for \/broken[^]*up to 3 calls/)
 })
 
-test("requests wait for a pooled connection, and time out once all have leaked", () => {
+test("requests wait for a pooled connection, and time out once all have leaked @medium", () => {
   const cluster = tiers("POOL_SIZE=2", "LATENCY_MS=300")
   expect(act(cluster, `kubectl exec back -- sh -c "${curl} & ${curl} & ${curl} & wait"`).trim()).toBe("200 200 200")
   expect(accessLog(cluster, "front").map((line) => line.includes(" wait="))).toEqual([false, false, true])
@@ -69,7 +69,7 @@ test("requests wait for a pooled connection, and time out once all have leaked",
   expect(why(cluster)).toMatch(/not returned them[^]*pool of 2[^]*timeout of 1000 ms/)
 })
 
-test("a server rejects connections above its limit, and a client that exits closes its own", () => {
+test("a server rejects connections above its limit, and a client that exits closes its own @medium", () => {
   const cluster = tiers("POOL_SIZE=3", "MAX_CONNECTIONS=2")
   expect(statuses(cluster, "/ / / / / /")).toBe("200 200 502 200 200 502")
   expect(why(cluster)).toContain("back has rejected connections above its limit of 2")
@@ -80,7 +80,7 @@ test("a server rejects connections above its limit, and a client that exits clos
 test.each([
   [0, false],
   [1, true],
-])("with a maximum connection age of %i s, a new endpoint gets requests: %s", (age, isUsed) => {
+])("with a maximum connection age of %i s, a new endpoint gets requests: %s @medium", (age, isUsed) => {
   const cluster = tiers(`POOL_SIZE=1 POOL_MAX_AGE_SECONDS=${age}`)
   statuses(cluster, "/")
   act(cluster, `${runCommand("second", "")} --labels=run=back; kubectl label pod back run-`, 8)
@@ -90,7 +90,7 @@ test.each([
   expect(statuses(cluster, "/")).toBe("200")
 })
 
-test("a response is cached until its TTL ends", () => {
+test("a response is cached until its TTL ends @medium", () => {
   const cluster = tiers("CACHE_TTL_SECONDS=5")
   act(cluster, `${curl}; ${curl}; sleep 5; ${curl}`)
   expect(accessLog(cluster, "front").map((line) => /cache=(\w+)/.exec(line)?.[1])).toEqual(["miss", "hit", "miss"])
@@ -100,7 +100,7 @@ test("a response is cached until its TTL ends", () => {
 test.each([
   [-1, "504"],
   [5, "200"],
-])("with a DNS cache of %i s, a call to a recreated Service ends in a %s", (ttl, status) => {
+])("with a DNS cache of %i s, a call to a recreated Service ends in a %s @medium", (ttl, status) => {
   const cluster = tiers(`DNS_CACHE_SECONDS=${ttl}`)
   statuses(cluster, "/")
   act(cluster, "kubectl delete service back; kubectl expose pod back", 35)
@@ -108,7 +108,7 @@ test.each([
   expect(why(cluster).includes("has cached the address")).toBe(ttl < 0)
 })
 
-test("a feature flag takes effect without a restart", () => {
+test("a feature flag takes effect without a restart @medium", () => {
   const cluster = tiers("", "FEATURES_FILE=/tmp/flags")
   act(cluster, "kubectl exec back -- sh -c 'echo ranking=true > /tmp/flags'")
   expect(statuses(cluster, "/")).toBe("504")
@@ -116,7 +116,7 @@ test("a feature flag takes effect without a restart", () => {
   expect(statuses(cluster, "/")).toBe("200")
 })
 
-test("memory that a handler retains counts towards the container's", () => {
+test("memory that a handler retains counts towards the container's @medium", () => {
   const cluster = tiers("")
   const usageAfter = (paths: string): number => {
     statuses(cluster, paths)
@@ -127,7 +127,7 @@ test("memory that a handler retains counts towards the container's", () => {
   expect(why(cluster)).toContain("memory grows")
 })
 
-test("a copy of a cluster has its own pools and caches, and finishes the calls in flight", () => {
+test("a copy of a cluster has its own pools and caches, and finishes the calls in flight @medium", () => {
   const original = tiers(
     "POOL_SIZE=1 CACHE_TTL_SECONDS=60 DNS_CACHE_SECONDS=60 CALL_TIMEOUT_MS=5000",
     "LATENCY_MS=2000",
@@ -141,7 +141,7 @@ test("a copy of a cluster has its own pools and caches, and finishes the calls i
   expect(accessLog(copy, "front")[1]).toContain("GET / 200")
 })
 
-test("invalid settings and handlers are refused by name", () => {
+test("invalid settings and handlers are refused by name @medium", () => {
   expect(act(tiers("POOL_SIZE=many"), "kubectl logs front")).toContain("invalid value POOL_SIZE=many")
   expect(readHandlers("[")).toEqual({ ok: false, error: `${handlersFile} is not valid JSON` })
   expect(JSON.stringify(readHandlers('[{"cpuMillis": -1}]'))).toContain(`${handlersFile}[0].cpuMillis: `)

@@ -56,12 +56,12 @@ test("the author's file has the answers", () => {
   expect(readFileSync(exam, "utf8").match(new RegExp(answers, "g"))).toHaveLength(4)
 })
 
-test("a site, with its snapshots and offline cache, has none", async () => {
+test("a site, with its snapshots and offline cache, has none @medium", async () => {
   const library = readCourse(course)
   expectNoAnswers((await withBootFiles(withCourse(emptySite, library), library)).values())
 })
 
-test("a SCORM package has none", async () => {
+test("a SCORM package has none @medium", async () => {
   writePackage(await scormPackage(emptySite, readCourse(course), ["midterm"]), join(out, "scorm.zip"))
   expectNoAnswers(Object.values(unzipSync(readFileSync(join(out, "scorm.zip")))))
 })

@@ -15,7 +15,7 @@ function expectSomePoints(id: string): void {
   expect(share).toBeLessThan(1 / 2)
 }
 
-test.each(["rbac-role", "statefulset", "volume-claim"])("the first command of %s", expectSomePoints)
+test.each(["rbac-role", "statefulset", "volume-claim"])("the first command of %s @medium", expectSomePoints)
 
 test.each([
   "api-ingress-version",

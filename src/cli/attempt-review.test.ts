@@ -100,7 +100,7 @@ const cases: readonly (readonly [string, readonly string[], readonly string[]])[
   ],
 ]
 
-test.each(cases)('says "%s" of a mistake, and nothing of the right change', (expected, wrong, right) => {
+test.each(cases)('says "%s" of a mistake, and nothing of the right change @medium', (expected, wrong, right) => {
   expect(review(...wrong)).toContain(expected)
   expect(review(...right)).toBe("")
 })
@@ -167,7 +167,7 @@ test.each([
   ["an expected value that is withheld", { expect: isReady, within: "0s" }, "rebooted `node-1`. The readiness"],
   ["a later command", { run: "kubectl get job a" }, "rebooted `node-1` and then ran `kubectl get job a`. That failed"],
   ["only the author's words", { expect: "false", within: "0s", say: "No." }, "rebooted `node-1`."],
-])("a review says that the test has rebooted a node, also with %s", (_, step, expected) => {
+])("a review says that the test has rebooted a node, also with %s @medium", (_, step, expected) => {
   const cluster = submitted([{ text: "Lasts.", test: [reboot, step] }], disableKubelet)
   expect(goalFeedback(cluster, "a-1").why).toContain(`In a copy of the cluster, the check ${expected}`)
 })

@@ -64,7 +64,7 @@ test("a lesson has images, tables, views and feedback per choice", () => {
   expect(lesson).toHaveProperty("steps.2.choices.0.feedback.0.words", ["Not this."])
 })
 
-test("unknown names are warnings with a line", () => {
+test("unknown names are warnings with a line @medium", () => {
   const { exit, output } = check(text)
   expect(exit).toBe(0)
   expect(output).toContain("lesson.md:5: warning: needs names podz")

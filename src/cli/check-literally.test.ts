@@ -76,7 +76,7 @@ test.each([
   ["a link", requirement(link + label), "Gone.", "", 0],
   ["a restart", requirement(label), "Gone. Restart this step.", "", 0],
   ["a repair", requirement(label), "Gone. Create it.", "repair\n$ kubectl create configmap a", 0],
-])("a destructive mistake, when the lesson offers %s", (_, text, feedback, repair, exit) => {
+])("a destructive mistake, when the lesson offers %s @medium", (_, text, feedback, repair, exit) => {
   const result = check({
     "lesson.md": lesson(text, feedback),
     "scenario.yaml": setup,
@@ -85,7 +85,7 @@ test.each([
   expect(result).toEqual(exit === 0 ? clean : { exit, warnings: expect.stringContaining("after wrong-delete.txt") })
 })
 
-test("after a mistake, the coach's correction is used", () => {
+test("after a mistake, the coach's correction is used @medium", () => {
   const mistake = "$ kubectl create configmap a\n$ kubectl label configmap a done=no\nexpect-message Not yet"
   expect(check({ "lesson.md": lesson(requirement(create + label)), "wrong-value.txt": mistake })).toEqual(clean)
 })

@@ -48,7 +48,7 @@ function lessonWith(options = {}): Lesson {
   return lesson
 }
 
-test("a review shows its manifest without defaults, and the output from before and after the change", () => {
+test("a review shows its manifest without defaults, and the output from before and after the change @medium", () => {
   let shown = ""
   expect(checkCase(lessonWith().cases![0]!, (text) => (shown = text))).toEqual([])
   expect(shown.split("\n")).toEqual([

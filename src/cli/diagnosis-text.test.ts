@@ -395,7 +395,7 @@ const cases: Readonly<Record<string, Case>> = {
   },
 }
 
-describe("names the cause", () => {
+describe("names the cause @medium", () => {
   let cluster: HeadlessCluster
   const run = (line: string, stdin?: string): void => expect(cluster.enter(line, stdin), line).toBe("")
   beforeAll(() => {
@@ -447,7 +447,7 @@ describe("names the cause", () => {
   })
 })
 
-test("a control plane that kubeadm created on a worker is not reported as down", () => {
+test("a control plane that kubeadm created on a worker is not reported as down @medium", () => {
   const cluster = clusterOf({ setup: "manual", nodes: 1 })
   cluster.command("kubeadm init", { host: "node-1" })
   cluster.run(seconds(30))

@@ -48,7 +48,7 @@ function expectNoResult(result: AuthorRun, problem: string): void {
 
 test("a run that a limit has stopped has no result @slow", () => expectNoResult(run(), "at most 200 Pods"))
 
-test("a run whose step has failed has no result, unless the step may fail", () => {
+test("a run whose step has failed has no result, unless the step may fail @medium", () => {
   const command = "rollout restart deployment/wbe"
   expectNoResult(run(...small, withStep(command)), "not found")
   expect(run(...small, withStep(command, ", mayFail: true"))).toMatchObject({
@@ -58,7 +58,7 @@ test("a run whose step has failed has no result, unless the step may fail", () =
   })
 })
 
-test("a run whose fault has no target has no result", () =>
+test("a run whose fault has no target has no result @medium", () =>
   expectNoResult(run(...small, ["selector: app=web", "selector: app=wbe"]), "the target matches nothing"))
 
 test("a run without requests has no count of failures, no rate and no percentile @slow", () => {
@@ -72,7 +72,7 @@ test("a run without requests has no count of failures, no rate and no percentile
   })
 })
 
-test("a step that may fail is still warned of for other mistakes", () => {
+test("a step that may fail is still warned of for other mistakes @medium", () => {
   const step = '{run: "echo {{ word }}; false"}, mayFail: true}'
   const result = run(
     ...small,

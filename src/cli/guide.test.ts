@@ -93,7 +93,7 @@ it("the example lesson passes its check with the example attempts @slow", async 
   await expectExitCode(0, "lesson check ../replicas")
 }, 300_000)
 
-it("the example exam passes its check", async () => {
+it("the example exam passes its check @medium", async () => {
   write("term/quiz.yaml", blocks("writing-exams", "yaml")[0])
   await expectExitCode(0, "course check ../term")
 })

@@ -31,7 +31,7 @@ async function errorOf(call: () => unknown): Promise<string> {
 }
 
 describe("run", () => {
-  test("separates the streams, reports the exit code and keeps the shell's state", async () => {
+  test("separates the streams, reports the exit code and keeps the shell's state @medium", async () => {
     const cluster = await createCluster()
     await cluster.run("cd /tmp; A=1; cat > note", { stdin: "kept" })
     expect(await cluster.run("echo $PWD $A; cat note; cat; echo no >&2; false")).toEqual({
@@ -43,7 +43,7 @@ describe("run", () => {
     expect((await cluster.run("echo 'open")).exitCode).toBe(2)
   })
 
-  test("interrupts a command that never ends, and keeps its output", async () => {
+  test("interrupts a command that never ends, and keeps its output @medium", async () => {
     const cluster = await createCluster()
     await expect(cluster.run("kubectl get nodes --watch", { timeout: "5s" })).rejects.toMatchObject({
       code: "timeout",
@@ -95,7 +95,7 @@ test("waitFor resolves with the value, and lets other calls run", async () => {
   await cluster.waitFor(async () => (await cluster.run("test -f done")).exitCode === 0)
 })
 
-test("a waitFor that times out says why", async () => {
+test("a waitFor that times out says why @medium", async () => {
   const cluster = await withWeb()
   await cluster.run("kubectl create deployment broken --image=nginx:missing; sleep 10")
   const conditions = [
@@ -132,7 +132,7 @@ test("a waitFor that times out says why", async () => {
   `)
 })
 
-test("a fault ends when its until expression is true", async () => {
+test("a fault ends when its until expression is true @medium", async () => {
   const cluster = await createCluster()
   await cluster.injectFault({ kind: "KubeletDown", target: { names: ["node-2"] }, until: "exists('cm', 'a')" })
   await cluster.waitFor("node('node-2').ready == 'Unknown'")
@@ -140,14 +140,14 @@ test("a fault ends when its until expression is true", async () => {
   expect(await cluster.waitFor("node('node-2').ready == 'True'", { timeout: "30s" })).toBe(true)
 })
 
-test("reading throws while etcd is down, and waitFor waits for it", async () => {
+test("reading throws while etcd is down, and waitFor waits for it @medium", async () => {
   const cluster = await createCluster()
   await cluster.injectFault({ kind: "NodeCrash", target: { names: ["control-plane"] }, duration: "1s" })
   expect(await errorOf(() => cluster.list("nodes"))).toBe("failed: objects cannot be read while etcd is down")
   expect(await cluster.waitFor(() => cluster.list("nodes").length)).toBe(4)
 })
 
-test("a fault in a fork breaks requests there only, until it ends", async () => {
+test("a fault in a fork breaks requests there only, until it ends @medium", async () => {
   const original = await withWeb()
   const url = "http://web.default.svc.cluster.local/"
   const fork = await original.fork()

@@ -125,6 +125,6 @@ const outputs = [
   /^<orrery-cluster load="visible">/,
 ]
 
-test.each([...examples.keys()])("example %i of the manual runs", async (index) => {
+test.each([...examples.keys()])("example %i of the manual runs @medium", async (index) => {
   expect(await outputOf(`example-${index}`)).toMatch(outputs[index] ?? "an entry in the list of outputs")
 })

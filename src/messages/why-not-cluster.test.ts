@@ -47,7 +47,7 @@ test("an oversized Pod gets the scheduler's summary, and each node's rejection w
   ])
 })
 
-test("a Deployment is traced to a misspelled image, while its old Pods remain", () => {
+test("a Deployment is traced to a misspelled image, while its old Pods remain @medium", () => {
   const lab = new Lab()
   lab.request("POST", deployments, nginx())
   lab.run(seconds(15))
@@ -66,7 +66,7 @@ test("a Deployment is traced to a misspelled image, while its old Pods remain", 
   ])
 })
 
-test("a Service is traced to a crashed machine, through endpoint, Pod, kubelet and Lease", () => {
+test("a Service is traced to a crashed machine, through endpoint, Pod, kubelet and Lease @medium", () => {
   const lab = new Lab()
   lab.request("POST", deployments, nginx())
   lab.request("POST", "/api/v1/namespaces/default/services", {

@@ -1,5 +1,6 @@
-// `npm test`: runs the quick unit and browser tests. `--all` adds the checks and the slow tests, and `--sample` adds the
-// checks and some of the slow tests. `--shard=1/4` runs one of four parts, of which the first has the checks.
+// `npm test`: runs the quick unit and browser tests. `--medium` adds the medium ones. `--all` also adds the checks and the
+// slow tests, and `--sample` the checks and some of the slow tests. `--shard=1/4` runs one of four parts, of which the
+// first has the checks.
 // It ends with what was left out, skipped or failed, and the line `N passed, M failed, K skipped`.
 import { spawn, spawnSync } from "node:child_process"
 import { once } from "node:events"
@@ -16,11 +17,16 @@ import { durationsToStore, sampleFiles } from "./test-sample.ts"
 import { runPlaywright, runVitest, type Results, type Selection } from "./test-suites.ts"
 import { seed } from "./test-tiers.ts"
 
-const { all, sample, shard } = parseArgs({
-  options: { all: { type: "boolean" }, sample: { type: "boolean" }, shard: { type: "string" } },
+const { medium, all, sample, shard } = parseArgs({
+  options: {
+    medium: { type: "boolean" },
+    all: { type: "boolean" },
+    sample: { type: "boolean" },
+    shard: { type: "string" },
+  },
 }).values
 if (sample && (all || shard)) throw new Error("Use --sample without --all and --shard.")
-const tier = all || sample ? "slow" : "quick"
+const tier = all || sample ? "slow" : medium ? "medium" : "quick"
 
 const recentCommits = 50
 
@@ -41,7 +47,7 @@ function plan(): { readonly selections: readonly Selection[]; readonly note?: st
   return {
     selections: [
       { tier: "slow", files: sampled },
-      { tier: "quick", files: filesIn("quick", testFiles).filter((path) => !sampled.includes(path)) },
+      { tier: "medium", files: filesIn("medium", testFiles).filter((path) => !sampled.includes(path)) },
     ],
     note:
       `Left out, and not counted: the slow tests in ${leftOut.length} of the ${candidates.length} files that have some.\n` +
@@ -56,7 +62,7 @@ generate()
 
 const { selections, note } = plan()
 function describeRun(): void {
-  if (tier === "quick") return
+  if (tier !== "slow") return
   console.log(
     `Seed ${seed}. To repeat this run: ORRERY_TEST_SEED=${seed} npm test -- ${process.argv.slice(2).join(" ")}`,
   )
@@ -74,7 +80,7 @@ const hasChecks = tier === "slow" && (!shard || shard.startsWith("1/"))
 const results: Results[] = hasChecks ? [{ ...check(), skipped: [] }] : []
 results.push(...selections.map(runVitest))
 await built
-// Otherwise a sample's quick tests would replace the whole site with their smaller one.
+// Saves hashing the site's sources again.
 if (build.exitCode === 0) process.env["ORRERY_TEST_REUSE_BUILD"] = "1"
 results.push(...selections.map(runPlaywright))
 console.log(`\nThe tests took ${(process.uptime() / 60).toFixed(1)} minutes.`)

@@ -26,8 +26,10 @@ export const alwaysSampled: readonly string[] = [
   "e2e/scoreboard/sample.test.ts",
 ]
 
-/** The duration of a sample's other files, which only the tests beside a change may exceed. Two workers take half. */
-export const budgetSeconds = 700
+/** The duration of a sample's other files. Two workers take half. */
+export const budgetSeconds = 300
+/** How much of it the tests of recent changes may take. */
+const changesShare = 2 / 3
 
 /** Shorter unit tests are not stored, so that the list seldom changes. */
 const shortSeconds = 3
@@ -64,9 +66,9 @@ function isNamedAfter(test: string, path: string): boolean {
 }
 
 /**
- * Chooses among `slowFiles`, which are those of `allFiles` that have slow tests. The unit tests beside a changed source
- * file always run. Changed tests, and then the tests of the whole product that are named after a source file, get up to
- * half of the budget. The seed fills what is left.
+ * Chooses among `slowFiles`, which are those of `allFiles` that have slow tests. The tests of the latest changes come
+ * first: a changed test itself, and for a source file the unit tests beside it and the tests of the whole product that
+ * are named after it. The seed fills what is left of the budget.
  */
 export function sampleFiles(
   slowFiles: readonly string[],
@@ -86,16 +88,17 @@ export function sampleFiles(
 
   const shuffled = new Picker(seed, "test files").shuffled(slowFiles.toSorted())
   const wholeProduct = shuffled.filter((path) => path.startsWith("e2e/"))
-  const edited = changed.filter((path) => slowFiles.includes(path))
-  const sources = changed.filter((path) => path.startsWith("src/") && !allFiles.includes(path))
-  const named = sources.flatMap((path) => wholeProduct.filter((test) => isNamedAfter(test, path)))
   const byFolder = Map.groupBy(allFiles, dirname)
-  const beside = new Set(sources.flatMap((path) => testsBeside(path, byFolder)))
-  fill([...edited, ...named], budgetSeconds / 2)
-  fill(
-    shuffled.filter((path) => beside.has(path)),
-    Infinity,
-  )
+  function testsOf(path: string): readonly string[] {
+    if (allFiles.includes(path)) return slowFiles.includes(path) ? [path] : []
+    if (!path.startsWith("src/")) return []
+    const beside = testsBeside(path, byFolder)
+    return [
+      ...shuffled.filter((test) => beside.includes(test)),
+      ...wholeProduct.filter((test) => isNamedAfter(test, path)),
+    ]
+  }
+  fill(changed.flatMap(testsOf), changesShare * budgetSeconds)
   fill(shuffled, budgetSeconds)
   return [...chosen].toSorted()
 }

@@ -15,13 +15,19 @@ function globOf(files: Record<string, string>): string {
 
 test.each([
   ["quick", ["a"]],
-  ["slow", ["a", "b"]],
-  ["long", ["a", "b", "c"]],
+  ["medium", ["a", "b"]],
+  ["slow", ["a", "b", "c"]],
+  ["long", ["a", "b", "c", "d"]],
 ] as const)("a %s run includes the files and titles %j", (tier, expected) => {
-  const glob = globOf({ a: 'test("one @slow"); test("two")', b: 'test("one @slow")', c: "// @long\r\n" })
+  const glob = globOf({
+    a: 'test("one @slow"); test("two")',
+    b: 'test("one @slow"); test("two @medium")',
+    c: 'describe("one @slow", () => test("two @medium"))',
+    d: "// @long\r\n",
+  })
   const names = filesIn(tier, glob).map((path) => basename(path))
   expect(names.toSorted()).toEqual(expected)
-  const titles = ["a mail to me@slow.example", "b has\ntwo lines @slow", "c is a group @long with a test"]
+  const titles = ["a mail to me@slow.example", "b @medium", "c has\ntwo lines @slow", "d is a group @long with a test"]
   expect(titles.filter((title) => titlesIn(tier).test(title)).map((title) => title[0])).toEqual(expected)
 })
 
@@ -66,6 +72,6 @@ test("a whole file cannot be slow, because that would hide its quick tests", () 
   expect(() => filesIn("quick", globOf({ a: "// @slow\n" }))).toThrow("Tag the titles of its slow tests")
 })
 
-test("no file has a tier in its name, where it would have no effect", () => {
+test("no file has a tier in its name, where it would have no effect @medium", () => {
   expect(filesIn("long", "{src,e2e}/**/*.{slow,content,long}.{test,spec}.ts")).toEqual([])
 })

@@ -1,8 +1,8 @@
-// Decides which tests a run includes. The tag `@slow` or `@long` at the end of a title puts a test in that tier. Tests
-// without a tag are quick.
+// Decides which tests a run includes. The tag `@medium`, `@slow` or `@long` at the end of a title puts a test in that
+// tier. Tests without a tag are quick.
 
-/** For `npm test`, `npm test -- --all` and `npm run test:long`. A run of one tier includes the earlier ones. */
-const tiers = ["quick", "slow", "long"] as const
+/** A run of one tier includes the earlier ones. */
+const tiers = ["quick", "medium", "slow", "long"] as const
 
 export type Tier = (typeof tiers)[number]
 
@@ -31,10 +31,8 @@ if (hasTitleFilter(process.argv)) process.env["ORRERY_TEST_EVERY_CASE"] ??= "1"
 /** Whether long tests that repeat one check take all their cases, instead of a sample. */
 export const runsEveryCase: boolean = currentTier === "long" && process.env["ORRERY_TEST_EVERY_CASE"] === "1"
 
-export const tiersAfter = (tier: Tier): readonly Tier[] => tiers.slice(tiers.indexOf(tier) + 1)
-
 /** Matches the full titles of the tests that a run of the tier includes. */
 export function titlesIn(tier: Tier): RegExp {
-  const withoutLaterTags = tiersAfter(tier).map((later) => `(?!.* @${later}\\b)`)
+  const withoutLaterTags = tiers.slice(tiers.indexOf(tier) + 1).map((later) => `(?!.* @${later}\\b)`)
   return new RegExp(`^${withoutLaterTags.join("")}`, "s")
 }

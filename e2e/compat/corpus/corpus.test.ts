@@ -15,7 +15,7 @@ test("each correction names a recording and gives a reason", () => {
   expect(corrections.filter(({ recording, reason }) => !recordings.includes(recording) || !reason?.trim())).toEqual([])
 })
 
-test("a different exit code, goal, score or identifier is reported", () => {
+test("a different exit code, goal, score or identifier is reported @medium", () => {
   const text = recordingNamed("0.1.0/drills/no-endpoints")
     .text.replace('"exit code 0"', '"exit code 1"')
     .replace('"Goal service-restored":"passed"', '"Goal service-restored":"failed"')

@@ -36,7 +36,7 @@ async function replayed(saved: unknown): Promise<number> {
   return replayCommand.run([file])
 }
 
-it("reports whether a recording replays to its saved hash", async () => {
+it("reports whether a recording replays to its saved hash @medium", async () => {
   const world = replay(recording, now)
   const hash = "error" in world ? world.error : world.hash()
   expect(await replayed({ recording, now, hash })).toBe(0)
@@ -45,7 +45,7 @@ it("reports whether a recording replays to its saved hash", async () => {
   expect(output).toHaveBeenLastCalledWith(expect.stringContaining(`another history: recorded was ${hash}`))
 })
 
-it("accepts a link instead of a file, and reports when another engine gives the same history", async () => {
+it("accepts a link instead of a file, and reports when another engine gives the same history @medium", async () => {
   const world = replay(recording, now)
   const hash = "error" in world ? world.error : world.hash()
   const branch = { id: 1, name: "main", forkedAt: micros(0), shared: 0, inputs: recording.inputs, end: now }
@@ -67,7 +67,7 @@ it("accepts a link instead of a file, and reports when another engine gives the 
   expect(errors).toHaveBeenLastCalledWith("orrery replay: the link: the link is damaged or incomplete")
 })
 
-it("compares outcomes instead of hashes for a recording from another engine", async () => {
+it("compares outcomes instead of hashes for a recording from another engine @medium", async () => {
   const body = { type: "terminal/line", run: "1", line: "kubectl delete pod gone; true" }
   const inputs = [{ at: seconds(4), number: 1, to: "laptop/terminal", body }]
   const saved = { recording: { ...recording, version: 2, engine: "another", inputs }, now, hash: "0".repeat(16) }

@@ -73,7 +73,7 @@ function scenarioFileWith(spec: string, cluster = "{profile: 3}"): string {
   return join(directory, "own.yaml")
 }
 
-it("reports the line of a step whose command fails, even if the step is hidden", async () => {
+it("reports the line of a step whose command fails, even if the step is hidden @medium", async () => {
   await scenarioCommand.run([
     "run",
     scenarioFileWith("timeline: [{name: typo, at: 1s, reveal: Never, do: {delete: deployment/wbe}}]"),
@@ -89,7 +89,7 @@ it("warns once about a selector that never matches, and still passes", async () 
   ])
 })
 
-it("runs a scenario that names no profile on the latest, without a warning", async () => {
+it("runs a scenario that names no profile on the latest, without a warning @medium", async () => {
   const file = scenarioFileWith("seed: 1", "{nodes: 1, provider: cloud}")
   expect(await scenarioCommand.run(["run", file])).toBe(0)
   expect(output.filter((line) => line.startsWith("warning"))).toEqual([])

@@ -30,7 +30,7 @@ const recording: Recording = {
 const file = join(folder, "saved.json")
 writeFileSync(file, JSON.stringify({ recording, now: seconds(100) }))
 
-it("traces a condition back to the learner's action, with times of day", async () => {
+it("traces a condition back to the learner's action, with times of day @medium", async () => {
   expect(await whyCommand.run([file, "nodes/node-1", "--condition", "Ready"])).toBe(0)
   const [text] = output.mock.calls[0] as [string]
   expect(text).toMatch(
@@ -39,16 +39,19 @@ it("traces a condition back to the learner's action, with times of day", async (
   expect(text).toMatch(/\n {2}12:00:30\.000 {2}You crashed the machine node-1\./)
 })
 
-it("prints an object's path before its causes", async () => {
+it("prints an object's path before its causes @medium", async () => {
   const output = vi.spyOn(console, "log").mockImplementation(() => undefined)
   expect(await whyCommand.run([file, "nodes/node-1"])).toBe(0)
   expect(output.mock.calls[0]?.[0]).toMatch(/^The machine node-1 is off.*\n {2}Node node-1: ✗ Machine {2}· Runtime/)
 })
 
-it.each([["12:00:25"], ["+25s"]])("explains the state at an earlier time, before the fault (--at %s)", async (at) => {
-  expect(await whyCommand.run([file, "nodes/node-1", "--condition=Ready", `--at=${at}`])).toBe(0)
-  expect(output.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
-})
+it.each([["12:00:25"], ["+25s"]])(
+  "explains the state at an earlier time, before the fault (--at %s) @medium",
+  async (at) => {
+    expect(await whyCommand.run([file, "nodes/node-1", "--condition=Ready", `--at=${at}`])).toBe(0)
+    expect(output.mock.calls[0]?.[0]).toMatch(/Ready condition of node-1 is True/)
+  },
+)
 
 it.each([
   [[file], 2, /give a link or file and a subject/],

@@ -12,7 +12,7 @@ const parent = mkdtempSync(join(tmpdir(), "orrery-"))
 afterEach(() => void vi.restoreAllMocks())
 afterAll(() => rmSync(parent, { recursive: true }))
 
-test("a new course has a workflow, and no errors or warnings", async () => {
+test("a new course has a workflow, and no errors or warnings @medium", async () => {
   vi.spyOn(console, "log").mockReturnValue()
   const directory = join(parent, "term")
   expect(await courseCommand.run(["new", directory])).toBe(0)

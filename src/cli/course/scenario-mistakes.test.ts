@@ -13,7 +13,7 @@ it("reports a malformed command when a course is built @slow", () => {
   expect(scenarioMistakes(readLibrary({ [file]: source }), "course").join()).toMatch(error)
 })
 
-it("reports a malformed command when a course is checked", () => {
+it("reports a malformed command when a course is checked @medium", () => {
   const read = readScenarioFile(source, () => undefined)
   if ("problems" in read) throw new Error(read.problems[0]?.message)
   expect(tryScenario(read.scenario, 1, [], { file, source }).rows[0]?.problems[0]).toMatch(error)

@@ -87,7 +87,7 @@ async function nothingLeft(): Promise<void> {
 /** The number of open watches on the API server. */
 const watches = (): number => stateOf("control-plane", "kube-apiserver").watchers.byId.size
 
-it("cleans up after clients that disconnect during a watch, a read or an upload", async () => {
+it("cleans up after clients that disconnect during a watch, a read or an upload @medium", async () => {
   const before = watches()
   const sockets: TLSSocket[] = []
   for (let i = 0; i < 8; i++) {
@@ -107,7 +107,7 @@ it("cleans up after clients that disconnect during a watch, a read or an upload"
   await nothingLeft()
 })
 
-it("closes only the watch whose client does not read", async () => {
+it("closes only the watch whose client does not read @medium", async () => {
   const slow = await dial()
   slow.write(head("GET", watch))
   const quick = await serving.open(watch)
@@ -126,7 +126,7 @@ it("closes only the watch whose client does not read", async () => {
   await nothingLeft()
 })
 
-it("closes watches before their combined backlog grows too large", async () => {
+it("closes watches before their combined backlog grows too large @medium", async () => {
   const slow = await Promise.all([0, 0, 0, 0, 0, 0].map(dial))
   for (const socket of slow) socket.write(head("GET", watch))
   await until("the watches", () => serving.cluster.open === slow.length)
@@ -169,7 +169,7 @@ it("warns about fields whose names are not valid in a header, and keeps serving"
   await nothingLeft()
 })
 
-it("returns 429 when too many requests are open, and keeps the open ones", async () => {
+it("returns 429 when too many requests are open, and keeps the open ones @medium", async () => {
   const opened = await Promise.all(Array.from({ length: limits.open }, () => serving.open(watch)))
   const { status, body, headers } = await serving.request("/readyz")
   expect([status, body["reason"], headers["retry-after"]]).toEqual([429, "TooManyRequests", "1"])
@@ -194,7 +194,7 @@ it("returns 429 to the client whose body exceeds the shared memory limit", async
   await nothingLeft()
 })
 
-it("closes connections beyond the limit", async () => {
+it("closes connections beyond the limit @medium", async () => {
   const sockets = await Promise.all(Array.from({ length: limits.connections }, dial))
   const one = connect({ port: serving.port, host: "127.0.0.1", rejectUnauthorized: false })
   expect(

@@ -130,7 +130,7 @@ it("reads and follows a container's log @slow", async () => {
   await until("the end of the stream", () => serving.cluster.open === 0)
 })
 
-it("keeps an informer's cache consistent when its connection is cut", async () => {
+it("keeps an informer's cache consistent when its connection is cut @medium", async () => {
   const proxy = await startBreakableProxy(serving.port)
   const [cluster] = config.clusters
   config.clusters = [{ ...(cluster as Cluster), server: `https://127.0.0.1:${proxy.port}` }]
@@ -164,7 +164,7 @@ it("keeps an informer's cache consistent when the server ends its watch repeated
   await informer.stop()
 })
 
-it("handles any kind through discovery", async () => {
+it("handles any kind through discovery @medium", async () => {
   const objects = KubernetesObjectApi.makeApiClient(config)
   await objects.create({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "any", namespace } })
   expect(

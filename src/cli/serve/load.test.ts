@@ -63,7 +63,7 @@ function heapBytes(): number {
 }
 
 it(
-  `delivers every write of ${clients} clients with ${requests} requests each to ${watches} watches, without leaking memory`,
+  `delivers every write of ${clients} clients with ${requests} requests each to ${watches} watches, without leaking memory @medium`,
   { timeout: 300_000 },
   async () => {
     serving = await Serving.start()

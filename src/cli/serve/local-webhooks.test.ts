@@ -110,7 +110,7 @@ test("a preloaded object is served in another version through a conversion webho
   expect(body).toMatchObject({ apiVersion: "example.com/v2", count: 3 })
 })
 
-test("a manifest that the server refuses stops the start", async () => {
+test("a manifest that the server refuses stops the start @medium", async () => {
   await expect(Serving.start({ manifests: [manifestOf(widget)] })).rejects.toThrow(
     /^crds: .*no matches for kind "Widget"/,
   )
@@ -125,7 +125,7 @@ test("as with envtest, the bundle may hold the server's own certificate, and the
   expect(message).toBe('admission webhook "test.example.com" denied the request: not today')
 })
 
-test("nothing is sent to a server that the bundle does not vouch for", async () => {
+test("nothing is sent to a server that the bundle does not vouch for @medium", async () => {
   const before = calls
   // This authority has the same name, but another key.
   for (const bundle of [(await makeCertificates()).authority, ""])
@@ -139,7 +139,7 @@ test("a call times out, and follows no redirect @slow", async () => {
   expect((await admit(clientConfig("/redirect")))["message"]).toContain('an error on the server ("moved")')
 })
 
-test("without the option, no call leaves the simulation, and the error names the flag", async () => {
+test("without the option, no call leaves the simulation, and the error names the flag @medium", async () => {
   const [cluster, before] = [await Serving.start(), calls]
   const { message } = await admit(clientConfig("/deny"), { cluster, timeoutSeconds: 1 })
   await cluster.stop()

@@ -110,7 +110,7 @@ describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", ()
     await kubectl("delete pod shop --now")
   })
 
-  it("gets the same errors as from a real server", async () => {
+  it("gets the same errors as from a real server @medium", async () => {
     expect(await kubectl("get pod nobody")).toBe('Error from server (NotFound): pods "nobody" not found\nexit 1\n')
     expect(await kubectl("get nothings")).toBe('error: the server doesn\'t have a resource type "nothings"\nexit 1\n')
     expect(await kubectl("--token=guessed get pods")).toBe(
@@ -118,7 +118,7 @@ describe.skipIf(program === undefined)("orrery serve (needs a real kubectl)", ()
     )
   })
 
-  it("explains fields from the server's OpenAPI documents", async () => {
+  it("explains fields from the server's OpenAPI documents @medium", async () => {
     expect(await kubectl("explain deployment.spec.replicas")).toContain("FIELD: replicas <integer>")
   })
 })

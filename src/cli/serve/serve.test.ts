@@ -74,7 +74,7 @@ it("streams a watch as lines of JSON, and ends the watch when the server stops",
   await until("the end of the watch", () => ended)
 })
 
-it("at max speed, runs ahead while a client waits and follows the wall clock otherwise", async () => {
+it("at max speed, runs ahead while a client waits and follows the wall clock otherwise @medium", async () => {
   serving = await Serving.start({ speed: "max" })
   const from = serving.cluster.now
   await serving.request(`${configMaps}?watch=true&timeoutSeconds=600`)
@@ -134,7 +134,7 @@ it("accepts protobuf bodies from Go clients, and rejects malformed ones", async 
   expect((await send(secret.slice(0, 40))).status).toBe(415)
 })
 
-it("serves the OpenAPI v2 document as protobuf", async () => {
+it("serves the OpenAPI v2 document as protobuf @medium", async () => {
   serving = await Serving.start()
   const { headers, text } = await serving.request("/openapi/v2", {
     headers: { accept: "application/com.github.proto-openapi.spec.v2@v1.0+protobuf" },
@@ -143,7 +143,7 @@ it("serves the OpenAPI v2 document as protobuf", async () => {
   expect(text.slice(0, 5)).toBe("\n\u00032.0")
 })
 
-it("compresses large responses for clients that accept gzip", async () => {
+it("compresses large responses for clients that accept gzip @medium", async () => {
   serving = await Serving.start()
   for (let i = 0; i < 3; i++)
     await serving.request(configMaps, {

@@ -22,7 +22,7 @@ function incidentsIn(files: Files): ReturnType<typeof fixedIncidents> {
   return fixedIncidents(library)
 }
 
-test("the page's request for a course's incident finds a snapshot that fits", async () => {
+test("the page's request for a course's incident finds a snapshot that fits @medium", async () => {
   const snapshots = await incidentSnapshots(readLibrary({ "outage.yaml": drill() }))
   const page = new FakePage(1)
   page.send({ type: "scenario/read", id: 1, text: drill(), files: {} })
@@ -47,7 +47,7 @@ test("exams, assigned drills and drills without a past get no snapshot", () => {
   expect(incidentsIn({ "outage.yaml": drill(), "index.yaml": index("On call") })).toEqual([])
 })
 
-test("a link counts once, unless it opens an exam or has an unknown code", () => {
+test("a link counts once, unless it opens an exam or has an unknown code @medium", () => {
   const links = ["b1-7", "b1-7", "b1-88&exam", "z1-7"].map((code) => `https://example.org/?scenario=incident-${code}`)
   expect(incidentsIn({ "outage.yaml": drill(), "index.yaml": index(links.join(" ")) })).toMatchObject([
     { scenario: { script: { diagnosis: { incident: "B1-7" } } } },

@@ -47,7 +47,7 @@ describe("git", () => {
     expect(laptop.exec(`cd copy; ${report}`)).toBe(laptop.exec(`cd shop; ${report}`))
   })
 
-  it("keeps a repository in ordinary files, which a search does not match", () => {
+  it("keeps a repository in ordinary files, which a search does not match @medium", () => {
     const laptop = newLaptop()
     expect(
       laptop.exec("cp -r shop copy; rm -rf shop/.git; cd copy; git status -s; git show HEAD~:web.yaml; grep -rl web ."),
@@ -87,7 +87,7 @@ describe("the Git server", () => {
     expect(laptop.exec("curl -s https://git.example.com/__proto__")).toContain("Release <2> (Dana)")
   })
 
-  it("serves Pods, and reports a push to a Service", () => {
+  it("serves Pods, and reports a push to a Service @medium", () => {
     const laptop = newLaptop()
     laptop.exec("kubectl run hook --image=nginx:1.27 --port=80 --expose", 15)
     laptop.exec("cd shop; git revert --no-edit HEAD; git push")
@@ -97,7 +97,7 @@ describe("the Git server", () => {
     )
   })
 
-  it("runs ci.sh once, which builds an image and commits its tag", () => {
+  it("runs ci.sh once, which builds an image and commits its tag @medium", () => {
     const laptop = newLaptop()
     expect(laptop.exec("cd web; git commit --allow-empty -m Build; git push", 40)).toContain("/web/-/runs/1")
     expect(laptop.exec("curl -s git.example.com/web/-/runs/latest")).toMatch(/^Run 1 .*: succeeded\n/)
@@ -115,7 +115,7 @@ describe("the Git server", () => {
     expect(laptop.exec("curl -s git.example.com/web/-/runs/1")).toContain("ci.sh was stopped after 10 minutes")
   })
 
-  it("has the same history if a push and its run are resumed from checkpoints", () => {
+  it("has the same history if a push and its run are resumed from checkpoints @medium", () => {
     const laptop = newLaptop()
     laptop.enter("cd web; git commit --allow-empty -m Build; git push")
     const checkpoints = [0.002, 0.01, 0.02, 1, 1, 1].map((wait) => {

@@ -239,7 +239,7 @@ const everything = [
   "ingress.enabled=true,autoscaling.enabled=true,podLabels.a=1,resources.limits.cpu=1,serviceAccount.create=false",
 ]
 
-test("a new chart passes lint and renders the same from its archive", () => {
+test("a new chart passes lint and renders the same from its archive @medium", () => {
   const files = starter()
   expect(run(files, "lint", "web", "redis", "--strict").stdout).toContain("2 chart(s) linted, 0 chart(s) failed")
   const { stdout } = run(files, "template", "a", "web", ...everything)

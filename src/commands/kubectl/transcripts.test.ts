@@ -55,7 +55,7 @@ describe("the recorded commands of kubectl 1.36", () => {
   if (!transcripts)
     test.skip("needs transcripts/kubectl-1.36.json: set ORRERY_SHARED to the folder that holds transcripts/", () => {})
   else
-    test("produce identical output, except for those listed with a reason in transcripts-failing.txt", () => {
+    test("produce identical output, except for those listed with a reason in transcripts-failing.txt @medium", () => {
       const { wrong, compared } = replay()
       console.log(`${compared - wrong.length} of ${compared} recorded commands agree`)
       expectKnownFailures(failingFile, wrong)

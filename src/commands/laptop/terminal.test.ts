@@ -1,10 +1,11 @@
 import { describe, expect, it } from "vitest"
+import { bootedWorld } from "../../world/cluster/boot-cache.ts"
 import { openCluster } from "../../world/cluster/cluster.ts"
 import { laptopOf } from "../../world/cluster/hosts.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
 import { actorId, type Body, type HostId } from "../../core/sim/types.ts"
-import { World } from "../../core/sim/world.ts"
+import type { World } from "../../core/sim/world.ts"
 import type { TerminalOutput } from "../../machine/shell/terminal.ts"
 
 const topology = { ...defaultTopology, nodes: 1 }
@@ -16,8 +17,8 @@ class Laptop {
   readonly #outputs: TerminalOutput[] = []
 
   constructor() {
-    this.world = new World(openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true }).setup)
-    this.run(15)
+    const { setup } = openCluster(topology, { epochMicros: 1_767_268_800_000_000, shards: 1, strict: true })
+    this.world = bootedWorld(topology, setup, seconds(15))
   }
 
   run(forSeconds: number): void {
@@ -64,7 +65,7 @@ const pod =
   "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec:\n  terminationGracePeriodSeconds: 4\n  containers: [{name: web, image: busybox, command: [sleep, '1000']}]\n"
 
 describe("the laptop's terminal", () => {
-  it("applies a manifest over the network and reports whether each of its YAML documents succeeded", () => {
+  it("applies a manifest over the network and reports whether each of its YAML documents succeeded @medium", () => {
     const laptop = new Laptop()
     const text = `${settings}---\napiVersion: v1\nkind: Nonsense\nmetadata: {name: x}\n---\napiVersion: v1\nkind: Service\nmetadata: {name: web}\nspec: {ports: [{port: 99999}]}\n`
     expect(laptop.exec("kubectl apply -f -", text)).toBe(
@@ -79,7 +80,7 @@ describe("the laptop's terminal", () => {
     )
   })
 
-  it("waits until a deleted object is gone, unless it is interrupted", () => {
+  it("waits until a deleted object is gone, unless it is interrupted @medium", () => {
     const laptop = new Laptop()
     laptop.exec("kubectl apply -f -", pod)
     const run = laptop.enter("kubectl delete pod web")
@@ -95,7 +96,7 @@ describe("the laptop's terminal", () => {
     expect(laptop.output(other)).toBe('pod "web" deleted from default namespace\n#0 good\nexit 130')
   })
 
-  it("patches, changes an image, follows the rollout, and undoes it", () => {
+  it("patches, changes an image, follows the rollout, and undoes it @medium", () => {
     const laptop = new Laptop()
     const deployment =
       "apiVersion: apps/v1\nkind: Deployment\nmetadata: {name: web}\nspec:\n  replicas: 1\n  selector: {matchLabels: {app: web}}\n  template:\n    metadata: {labels: {app: web}}\n    spec: {containers: [{name: web, image: 'nginx:1.27'}]}\n"

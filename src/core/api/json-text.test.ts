@@ -66,7 +66,7 @@ test("a duplicate field is reported once by its path, and the last value wins", 
   })
 })
 
-test("excessive nesting is rejected", () => {
+test("excessive nesting is rejected @medium", () => {
   expect(readJson("[".repeat(1_000_000) + "]".repeat(1_000_000))).toEqual({ problem: "exceeded max depth" })
 })
 

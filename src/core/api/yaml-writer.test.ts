@@ -63,7 +63,7 @@ describe("YAML as Kubernetes' tools write it", () => {
     )
   })
 
-  it("parses back to the same value", async () => {
+  it("parses back to the same value @medium", async () => {
     const json = fc
       .jsonValue({ maxDepth: 4, stringUnit: "binary" })
       .map((value) => JSON.parse(JSON.stringify(value)) as Json)

@@ -97,7 +97,7 @@ describe("an expression", () => {
     expect(run("1 / 0")).toBe("no value: division by zero")
   })
 
-  it("fails when it exceeds the step budget", () => {
+  it("fails when it exceeds the step budget @medium", () => {
     const grows = `['x']${".map(a, a + a + a + a)".repeat(30)}`
     const loops = `[1,2,3,4,5,6,7,8,9].all(a, ${"[1,2,3,4,5,6,7,8,9].all(a, ".repeat(12)}true${")".repeat(13)}`
     for (const text of [grows, loops]) expect(run(text)).toBe("no value: it takes too many steps")

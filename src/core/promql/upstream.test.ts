@@ -7,7 +7,7 @@ import { groupBy } from "../base/group.ts"
 
 const folder = sharedFolder("promql")
 
-test.skipIf(!folder)("no case of promqltest gets a wrong result (needs promql/ in ORRERY_SHARED)", () => {
+test.skipIf(!folder)("no case of promqltest gets a wrong result (needs promql/ in ORRERY_SHARED) @medium", () => {
   const files = readdirSync(folder ?? "").filter((file) => file.endsWith(".test"))
   const verdicts = files.flatMap((file) => runScript(sharedText(`promql/${file}`) ?? ""))
   const byOutcome = groupBy(verdicts, ({ outcome }) => outcome)

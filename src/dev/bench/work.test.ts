@@ -11,7 +11,7 @@ function perPod(pods: number) {
   return { events: events / pods, writes: writes / pods, deliveries: deliveries / pods }
 }
 
-it("does no more work per Pod for ten times as many Pods", () => {
+it("does no more work per Pod for ten times as many Pods @medium", () => {
   const [few, many] = [perPod(10), perPod(100)]
   for (const count of ["events", "writes", "deliveries"] as const)
     expect(many[count], count).toBeLessThanOrEqual(few[count])

@@ -376,7 +376,7 @@ describe("deletions", () => {
     expect(world.audit.findLast(({ verb }) => verb === "deletecollection")?.revisions.length).toBe(2)
   })
 
-  it("of a collection have no size limit, and stop when the client disconnects", () => {
+  it("of a collection have no size limit, and stop when the client disconnects @medium", () => {
     const world = new ApiWorld()
     for (let i = 0; i < 300; i++)
       world.send("POST", leases, lease(`l${i}`), { at: (world.world.now + 1 + 100 * i) as never })

@@ -37,7 +37,7 @@ function traffic(world: ApiWorld, from: Micros, spread: number): number[] {
 const bodyOf = (world: ApiWorld, n: number): ApiObject => (world.response(n) as HttpResponse).body as ApiObject
 
 describe("a simulation with an API server", () => {
-  it("resumes identically from a checkpoint taken during requests", async () => {
+  it("resumes identically from a checkpoint taken during requests @medium", async () => {
     let inFlight = 0
     await fc.assert(
       fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 0, max: 8_000 }), (seed, cut) => {
@@ -72,7 +72,7 @@ describe("a simulation with an API server", () => {
 
 describe("when a component is killed during requests", () => {
   for (const component of ["etcd", "kube-apiserver"] as const) {
-    it(`${component}: acknowledged writes survive, and the server recovers`, async () => {
+    it(`${component}: acknowledged writes survive, and the server recovers @medium`, async () => {
       await fc.assert(
         fc.property(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: 30_000 }), (seed, when) => {
           const world = new ApiWorld({ seed })

@@ -21,7 +21,7 @@ function codesOf(world: ApiWorld, kind: Kind, whole: JsonObject, body: Json): re
 describe("malformed input", () => {
   const known = [200, 201, 202, 400, 403, 404, 405, 409, 415, 422, 500]
 
-  it("gets a normal API response for any kind with missing fields", () => {
+  it("gets a normal API response for any kind with missing fields @medium", () => {
     const world = new ApiWorld()
     world.account()
     for (const object of objects) {
@@ -31,7 +31,7 @@ describe("malformed input", () => {
     }
   })
 
-  it("gets a normal API response when any field of an example object is replaced by an arbitrary value", async () => {
+  it("gets a normal API response when any field of an example object is replaced by an arbitrary value @medium", async () => {
     const world = new ApiWorld()
     world.account()
     await fc.assert(

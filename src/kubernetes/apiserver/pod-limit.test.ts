@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { runCase } from "../../dev/testing/case-runner.ts"
 import { whyTooManyPods } from "./pod-limit.ts"
 
-it("warns immediately about more replicas than the cluster can hold", () => {
+it("warns immediately about more replicas than the cluster can hold @medium", () => {
   const session = `
 $ kubectl create deployment web --image=nginx --replicas=0
 reject Warning

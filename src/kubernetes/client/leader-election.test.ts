@@ -56,7 +56,7 @@ describe("two candidates", () => {
     expect(script.runs("control-plane", "kube-scheduler")).toBe(false)
   })
 
-  it("never both lead during a partition, and the partitioned leader exits after 12 s", () => {
+  it("never both lead during a partition, and the partitioned leader exits after 12 s @medium", () => {
     for (const seed of [1, 2, 3]) {
       const script = twoCandidates("kube-controller-manager", seed)
       const [leader] = leaders(script, "kube-controller-manager")

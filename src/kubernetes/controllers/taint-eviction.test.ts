@@ -55,7 +55,7 @@ describe("a node with a NoExecute taint", () => {
     expect(harness.reconcile("default/a").events).toBeUndefined()
   })
 
-  it("has its Pods evicted in a running cluster", () => {
+  it("has its Pods evicted in a running cluster @medium", () => {
     const world = new Workloads({ nodes: true, hide: /nodes|csi|events (?!Taint)/ })
     world.create("/api/v1/namespaces/default/pods", podOf("plain", []))
     world.create(

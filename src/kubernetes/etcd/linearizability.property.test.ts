@@ -182,7 +182,7 @@ describe("the check catches a planted bug:", () => {
       },
     },
   }
-  test.each(Object.entries(bugs))("%s", async (_name, program) => {
+  test.each(Object.entries(bugs))("%s @medium", async (_name, program) => {
     const drawn = await fc.sample(plans, { numRuns: 200, seed: 1 })
     const found = drawn.findIndex((plan) => !isLinearizable(play(plan, program).history))
     expect(found).not.toBe(-1)

@@ -54,7 +54,7 @@ describe("a kubelet", () => {
     `)
   })
 
-  it("renews its Lease every 10 s, with up to 4% jitter", () => {
+  it("renews its Lease every 10 s, with up to 4% jitter @medium", () => {
     const script = cluster()
     script.execute("run 20s")
     const between = gaps(values(script, 300, renewedAt))
@@ -90,7 +90,7 @@ describe("a kubelet", () => {
     expect(between.slice(1).every((gap) => gap >= 10 && gap < 10.41)).toBe(true)
   })
 
-  it("survives a long API server outage: renews within seconds of recovery and sends the events that it missed", () => {
+  it("survives a long API server outage: renews within seconds of recovery and sends the events that it missed @medium", () => {
     const script = cluster()
     script.execute("run 30s\nstop kube-apiserver on control-plane\nrun 20s\nkill kubelet on node-1\nrun 40s")
     const transcript = script.execute("start kube-apiserver on control-plane\nrun 30s")

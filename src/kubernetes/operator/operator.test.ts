@@ -24,7 +24,7 @@ const grant = (name: string, resources: string): string =>
   `kubectl create rolebinding ${name} --role=${name} --serviceaccount=default:${name}`
 
 describe("an operator", () => {
-  it("acts with its ServiceAccount's permissions", () => {
+  it("acts with its ServiceAccount's permissions @medium", () => {
     const session = `
 $ ${deploy("mirror", lessonFile("examples/config-mirror.js"))}
 $ kubectl create configmap colors --from-literal=sky=blue && kubectl label configmap colors mirror=true
@@ -125,7 +125,7 @@ describe("an operator's history", () => {
     }
   }
 
-  it("is the same when resumed from a checkpoint in the middle of a reconcile", () => {
+  it("is the same when resumed from a checkpoint in the middle of a reconcile @medium", () => {
     const world = new World(setup)
     enterLines(world)
     world.run(seconds(70))
@@ -141,7 +141,7 @@ describe("an operator's history", () => {
     expect(JSON.stringify(objectsOf(resumed.kernels[0] as Kernel, "Deployment"))).toContain('"name":"shop"')
   })
 
-  it("explains a write by its line of code and the change that triggered it", () => {
+  it("explains a write by its line of code and the change that triggered it @medium", () => {
     const past = new TracedWorld(setup)
     enterLines(past.world)
     past.run(end)

@@ -109,7 +109,7 @@ function schedule(cluster: Cluster, pod: Pod, draw = (below: number): number => 
 }
 
 describe("for any cluster and Pods", () => {
-  test("no node is overcommitted, gets a Pod that does not tolerate its taints or has a port conflict, and an unschedulable Pod has a rejection from every node", async () => {
+  test("no node is overcommitted, gets a Pod that does not tolerate its taints or has a port conflict, and an unschedulable Pod has a rejection from every node @medium", async () => {
     await fc.assert(
       fc.property(several(nodeArbitrary, 1, 7), several(podArbitrary, 1, 20), (nodes, pods) => {
         const cluster = emptyCluster()
@@ -163,7 +163,7 @@ describe("for any cluster and Pods", () => {
     )
   })
 
-  test("preemption victims have lower priority, and the Pod fits without them", async () => {
+  test("preemption victims have lower priority, and the Pod fits without them @medium", async () => {
     await fc.assert(
       fc.property(several(nodeArbitrary, 1, 5), several(podArbitrary, 8, 20), (nodes, pods) => {
         const cluster = emptyCluster()

@@ -16,7 +16,7 @@ const entry = (state: FlowState, since: number): TrackedFlow => ({
   since: since as Micros,
 })
 
-it("keeps tracking an open connection among many short flows, and does not reuse its port", () => {
+it("keeps tracking an open connection among many short flows, and does not reuse its port @medium", () => {
   const host = { host: 1, stack: {} } as Context
   const tracked: Table<number, TrackedFlow> = networkOf(host).tracked
   const long = newFlow(host)

@@ -4,7 +4,7 @@ import { LaptopScript } from "../../dev/testing/laptop-script.ts"
 const manifest = "apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: fetched\n"
 const url = "https://k8s.io/examples/fetched.yaml"
 
-test("a typed command gets the text of a URL as an input, and any other command does not wait for one", () => {
+test("a typed command gets the text of a URL as an input, and any other command does not wait for one @medium", () => {
   const laptop = new LaptopScript()
   const run = laptop.enter(`kubectl apply -f ${url} && curl -sLO ${url} && cat fetched.yaml`, { shell: "typed" })
   for (let downloads = 0; downloads < 2; downloads++) {
@@ -18,7 +18,7 @@ test("a typed command gets the text of a URL as an input, and any other command 
   expect(laptop.output(scripted)).toContain("no internet access")
 })
 
-test("a well-known add-on comes from the laptop's copy, with a notice", () => {
+test("a well-known add-on comes from the laptop's copy, with a notice @medium", () => {
   const published = "https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml"
   const output = new LaptopScript().exec(`kubectl apply -f ${published}`, { shell: "typed" })
   expect(output).toMatch(/^Orrery: using \/opt\/addons\/published\/metrics-server.yaml in place of this URL\n/)

@@ -117,7 +117,7 @@ function perform(
   }
 }
 
-it("arbitrary terminal input never stops the simulation, and replays identically from the start or from a checkpoint", async () => {
+it("arbitrary terminal input never stops the simulation, and replays identically from the start or from a checkpoint @medium", async () => {
   const opened = new LaptopScript().world.checkpoint()
   await fc.assert(
     fc.property(fc.array(action, { minLength: 2, maxLength: 14 }), (actions) => {

@@ -146,7 +146,7 @@ describe("a shell on the laptop", () => {
     expect(laptop.output(reads)).toBe("got first\nmore\nend\nexit 0 /home/learner")
   })
 
-  it("runs in simulated time, and can be interrupted with Ctrl-C at any point", () => {
+  it("runs in simulated time, and can be interrupted with Ctrl-C at any point @medium", () => {
     const run = laptop.enter("while true; do kubectl get pods; sleep 1; done", { shell: "d" })
     laptop.run(5)
     expect(laptop.output(run).match(/No resources found/g)?.length).toBeGreaterThan(3)
@@ -181,7 +181,7 @@ describe("a shell on the laptop", () => {
 })
 
 describe("commands on the laptop", () => {
-  it("kubectl reads files and pipes, and its output can be piped", () => {
+  it("kubectl reads files and pipes, and its output can be piped @medium", () => {
     expect(laptop.exec("kubectl apply -f config-map-env.yaml --dry-run=client -o name | wc -l")).toMatch(/^\d\nexit 0$/)
     expect(
       laptop.exec(
@@ -268,7 +268,7 @@ describe("commands on the laptop", () => {
     )
   })
 
-  it("explain what is not simulated, and enforce the memory and disk limits", () => {
+  it("explain what is not simulated, and enforce the memory and disk limits @medium", () => {
     expect(laptop.exec("k9s")).toMatch(/^bash: k9s: not on this laptop: use kubectl\nexit 127$/)
     expect(laptop.exec("echo 3<> log")).toBe("bash: <> is not simulated, except for Bash's /dev/tcp\nexit 1")
     expect(

@@ -419,7 +419,7 @@ test.each(["web-", "web…", "web...", ""])("finds the Pod whose name was shorte
   )
 })
 
-test("says that deleting a Pod does not repair a bad release, and nothing about a healthy one", () => {
+test("says that deleting a Pod does not repair a bad release, and nothing about a healthy one @medium", () => {
   const [cluster, line] = [base.fork(), "kubectl delete pods -l app=web"]
   expect(coach(line, { cluster, phase: "settled" })).toBeUndefined()
   cluster.command("kubectl set image deploy/web nginx=nginx:9.9; sleep 5")

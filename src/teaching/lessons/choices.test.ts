@@ -24,7 +24,7 @@ const orderOf = (...args: Parameters<typeof asking>): string =>
 
 const ids = Array.from({ length: 90 }, (_, i) => `q${i}`)
 
-test("shows the right choice in every position, and in the same one whatever its words", () => {
+test("shows the right choice in every position, and in the same one whatever its words @medium", () => {
   const orders = ids.map((id) => orderOf(["One", "Two", "Three"], { id }))
   for (const position of [0, 1, 2]) expect(orders.filter((order) => order[position] === "c").length).toBeGreaterThan(18)
   expect(ids.slice(0, 9).map((id) => orderOf(["Eins", "Zwei", "Drei"], { id }))).toEqual(orders.slice(0, 9))

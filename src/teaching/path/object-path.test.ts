@@ -562,9 +562,9 @@ function summaryOf(track: Track | undefined): readonly string[] {
   return [`${state} at ${name}${isSuspect ? "?" : ""}${shown}`, ...evidenceText(evidence)]
 }
 
-test("the objects are valid", () => expect(applied.problem).toBe(""))
+test("the objects are valid @medium", () => expect(applied.problem).toBe(""))
 
-test.each(cases)("%s %s", (kind, name, _, expected) => {
+test.each(cases)("%s %s @medium", (kind, name, _, expected) => {
   const path = objectPath(`${plurals[kind] ?? `${kind.toLowerCase()}s`}/default/${name}`, snapshotNow())
   expect(summaryOf(path && leadingTrack(path))).toEqual(expected)
 })
@@ -586,19 +586,19 @@ test.each([
       "Deployment web: spec.template.spec.containers[c].resources.requests",
     ],
   ],
-])("HorizontalPodAutoscaler %s", (name, expected) => {
+])("HorizontalPodAutoscaler %s @medium", (name, expected) => {
   const [track] = autoscalerTrack(`horizontalpodautoscalers/default/${name}`, contextOf(snapshotNow()))
   expect(summaryOf(track)).toEqual(expected)
 })
 
-test("a Pod's path names its workload, and an object without Pods has no path", () => {
+test("a Pod's path names its workload, and an object without Pods has no path @medium", () => {
   const ownerOf = (key: string) => objectPath(key, snapshotNow())?.owner
   expect([ownerOf("pods/default/db-0"), ownerOf("pods/default/holder")]).toEqual(["statefulsets/default/db", undefined])
   for (const key of ["namespaces/other", "services/other/far", "pods/default/none"])
     expect(objectPath(key, snapshotNow())).toBeUndefined()
 })
 
-describe("an API request", () => {
+describe("an API request @medium", () => {
   cluster.command(`kubectl create role reader --verb=get,create --resource=pods,rolebindings
     kubectl create rolebinding ada --role=reader --user=ada
     kubectl create rolebinding bob --role=gone --user=bob

@@ -104,7 +104,7 @@ it("blames a disk, not the preStop hook, when it stalls a rollout and outlasts a
   expect(drain?.losses.map(({ advice }) => advice)).toEqual([expect.stringContaining("must be detached")])
 })
 
-it("supplies what the manifest refers to, says so, and tests its entrances first", () => {
+it("supplies what the manifest refers to, says so, and tests its entrances first @medium", () => {
   const secret = "env: [{name: A, valueFrom: {secretKeyRef: {name: keys, key: a}}}]"
   const entrance = [deployment(1, secret), service.replace("ports:", "type: NodePort, ports:")].map((document) =>
     renamed("zoo", document).replace("{name: zoo}", "{name: zoo, namespace: shop}"),
@@ -133,7 +133,7 @@ it.each([
   expect(run([], ...documents)).toMatchObject({ ok: false, error: expect.stringContaining(message) })
 })
 
-it("does not count a rollout that had no workload to restart", () => {
+it("does not count a rollout that had no workload to restart @medium", () => {
   const pod =
     "apiVersion: v1\nkind: Pod\nmetadata: {name: web, labels: {app: web}}\nspec: {containers: [{name: web, image: nginx}]}"
   const rollouts = results(["rollout"], pod, service)

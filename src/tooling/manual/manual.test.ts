@@ -86,7 +86,7 @@ describe("the manual", () => {
   })
 
   // The name is not ours on the npm registry, and npx downloads a package that is not installed.
-  test("and the product never suggest running Orrery from the registry", () => {
+  test("and the product never suggest running Orrery from the registry @medium", () => {
     const texts = filesMatching("*.md", "{docs,lessons,public}/**/*.{md,html,yaml,txt,mjs}", "src/**/*.{ts,tsx}")
     const suggestion = /\b(?:npx|bunx|dlx|npm (?:exec|x|i|install))(?: +-(?!-no\b|-offline\b)[\w-]*)* +orrery(?![\w.-])/
     expect(texts.length).toBeGreaterThan(1_000)

@@ -24,7 +24,7 @@ function courseSite(fields: string) {
   return { built, documents: dataIn(built.get(searchIndexPath) as Buffer) as SearchDocument[] }
 }
 
-test("a course's site has pages and search results for its own lessons, and no answers", () => {
+test("a course's site has pages and search results for its own lessons, and no answers @medium", () => {
   const { built, documents } = courseSite("")
   expect([...built.keys()].filter((path) => /^(answers|lessons)\//.test(path))).toEqual([
     "lessons/index.html",
@@ -40,12 +40,12 @@ test("a course's site has pages and search results for its own lessons, and no a
   expect(others.map(({ text }) => text)).toContain("Zebras.")
 })
 
-test("a link to a course's site has the course's title in its preview", () => {
+test("a link to a course's site has the course's title in its preview @medium", () => {
   const { built } = courseSite("title: Pods & $& nodes")
   expect(String(built.get("index.html"))).toContain('"og:title" content="Pods &amp; $&amp; nodes"')
 })
 
-test("the answers that a course asks for link only to what it has", () => {
+test("the answers that a course asks for link only to what it has @medium", () => {
   const { built, documents } = courseSite("answers: true")
   const links = (name: string) => String(built.get(`answers/${name}.html`)).match(/\?(lesson|scenario)=[\w-]+/g)
   expect(links("crashloopbackoff")).toEqual(["?lesson=debugging"])
@@ -53,7 +53,7 @@ test("the answers that a course asks for link only to what it has", () => {
   expect(documents.map(({ kind }) => kind)).toContain("answer")
 })
 
-test("with its address, a site has a sitemap and absolute previews", () => {
+test("with its address, a site has a sitemap and absolute previews @medium", () => {
   const built = withAddress(site, "https://example.com/a&b/")
   expect(String(built.get("sitemap.xml"))).toContain("<loc>https://example.com/a&amp;b/lessons/pods.html</loc>")
   expect(String(built.get("404.html"))).toContain('href="https://example.com/a&amp;b/answers/index.html"')
@@ -62,7 +62,7 @@ test("with its address, a site has a sitemap and absolute previews", () => {
   )
 })
 
-test("the 404 page needs the manual, and offline use does not need the 404 page", () => {
+test("the 404 page needs the manual, and offline use does not need the 404 page @medium", () => {
   const embedOnly = new Map([...site].filter(([path]) => !path.startsWith("manual/")))
   expect(withAddress(embedOnly, "https://example.com/").has("404.html")).toBe(false)
   const cached = offlineManifestOf(withAddress(site, "https://example.com/")).files.map(([path]) => path)

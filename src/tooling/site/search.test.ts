@@ -26,11 +26,11 @@ test.each([
   ["dial tcp: lookup orders-db on 10.96.0.10:53: no such host", "dns-not-resolving"],
   ['Error: secret "stripe-keys" not found', "createcontainerconfigerror"],
   ['Multi-Attach error for volume "pvc-1234" Volume is already used by pod(s) web-0', "containercreating"],
-])("the first result for %j is its answer", (query, name) => {
+])("the first result for %j is its answer @medium", (query, name) => {
   expect(addresses(query, 1).join()).toContain(`answers/${name}.html`)
 })
 
-test.each(["CrashLoopBackOff", "OOMKilled", "Insufficient cpu"])("%s also finds a lesson's step", (query) => {
+test.each(["CrashLoopBackOff", "OOMKilled", "Insufficient cpu"])("%s also finds a lesson's step @medium", (query) => {
   const { section, address = "" } = search(query).find(({ kind }) => kind === "lesson") ?? {}
   const step = /&step=(\d+)$/.exec(address)?.[1]
   expect(step).toBeDefined()
@@ -42,7 +42,7 @@ test.each([
   ["ingress", "ingress"],
   ["stateful sets", "statefulsets"],
   ["--force-conflicts", "field-owners"],
-])("%s finds the lesson %s", (query, id) => {
+])("%s finds the lesson %s @medium", (query, id) => {
   expect(addresses(query, 5).map((address) => address.replace(/&.*/, ""))).toContain(`?lesson=${id}`)
 })
 
@@ -54,27 +54,27 @@ test.each([
   ["clock skew", "faults.html"],
   ["secomp", "security.html#seccomp"],
   ["restore etcd snapshot", "etcd.html#restoring-a-snapshot"],
-])("finds %s in the manual", (query, address) => {
+])("finds %s in the manual @medium", (query, address) => {
   expect(addresses(query, 3).join()).toContain(`manual/${address}`)
 })
 
-test("finds terms and drills, without quoting a drill's cause", () => {
+test("finds terms and drills, without quoting a drill's cause @medium", () => {
   expect(addresses("what is an access mode", 3)).toContain("glossary/index.html#access-mode")
   const drill = search("CreateContainerConfigError").find(({ kind }) => kind === "drill")
   expect(drill?.title).toBe("Pods do not come back after a restart")
   expect(`${drill?.address} ${drill?.excerpt.join("")}`).not.toMatch(/key|CreateContainer/)
 })
 
-test("marks the match in an excerpt, and takes any text", () => {
+test("marks the match in an excerpt, and takes any text @medium", () => {
   expect(search("evictionHard")[0]?.excerpt[1]).toBe("evictionHard")
   expect(["", " ", "(*[\\", "qqqqzzzz", "z".repeat(1e6)].flatMap(search)).toEqual([])
 })
 
-test("an excerpt ends with a whole word", () => {
+test("an excerpt ends with a whole word @medium", () => {
   expect(excerptOf(`The Pod ${"terminates ".repeat(30)}`, ["pod"]).join("")).toMatch(/ terminates…$/)
 })
 
-test("a symptom opens its answer at the top, and evidence opens its cause", () => {
+test("a symptom opens its answer at the top, and evidence opens its cause @medium", () => {
   expect(addresses("OOMKilled", 1)).toEqual(["answers/oomkilled.html"])
   expect(addresses("Insufficient cpu", 1)).toEqual(["answers/pod-pending.html#no-node-has-room-for-its-requests"])
 })
@@ -91,7 +91,7 @@ test.each([
   ],
   ["0/5 nodes are available: 5 node(s) had no available volume zone", "pod-pending.html"],
   ["free ports for the requested pod ports", "pod-pending.html#didn-t-have-free-ports-for-the-requested-pod-ports"],
-])("%s opens %s", (query, address) => {
+])("%s opens %s @medium", (query, address) => {
   expect(addresses(query, 1)).toEqual([`answers/${address}`])
   expect(lacksAnswer(query, search(query))).toBe(false)
 })
@@ -101,7 +101,7 @@ test.each([
   "rpc error: code = DeadlineExceeded desc = context deadline exceeded",
   "failed to create fsnotify watcher: too many open files",
   "the server is currently unable to handle the request",
-])("no answer fits %s", (query) => {
+])("no answer fits %s @medium", (query) => {
   expect(lacksAnswer(query, search(query))).toBe(true)
 })
 
@@ -111,16 +111,16 @@ test.each([
   ["unable to access service from browser", /service-types/],
   ["pvc Pending", /pvc-pending/],
   ["helm upgrade stuck", /helm-release-failed/],
-])("the description %j still finds its answer", (query, page) => {
+])("the description %j still finds its answer @medium", (query, page) => {
   expect(addresses(query, 3).join()).toMatch(page)
 })
 
-test.each(["\n", " ", ""])("a manifest whose line breaks are %j leads to its test", (lineBreak) => {
+test.each(["\n", " ", ""])("a manifest whose line breaks are %j leads to its test @medium", (lineBreak) => {
   const lines = ["apiVersion: v1", "kind: Pod", "metadata:", `  name: ${"a".repeat(2_000)}`]
   expect(addresses(lines.join(lineBreak), 2)).toEqual(["?page=test"])
 })
 
-test("an error that names a manifest's fields is no manifest", () => {
+test("an error that names a manifest's fields is no manifest @medium", () => {
   const query = "error validating data: [apiVersion not set, kind not set]"
   expect(addresses(query, 1).join()).toContain("answers/invalid-manifest.html#")
 })

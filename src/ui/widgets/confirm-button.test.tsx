@@ -6,7 +6,7 @@ import { ConfirmButton } from "./confirm-button.tsx"
 
 setUpComponents()
 
-test("acts on the second press, unless the focus has left in between, or it is part of a double-click", () => {
+test("acts on the second press, unless the focus has left in between, or it is part of a double-click @medium", () => {
   const remove = vi.fn<() => void>()
   render(
     <ConfirmButton question="Remove it?" onConfirm={remove}>

@@ -47,7 +47,7 @@ spec:
   expect(await graded(result, structuredClone(scenario))).toMatchObject({ status: "ok", points: 5 })
 })
 
-test("a result, its recording and its link get the same points, time and hints", async () => {
+test("a result, its recording and its link get the same points, time and hints @medium", async () => {
   const saved = parseSaved(JSON.stringify(honest))
   const link = saved.ok ? await encodeLink({ saved: saved.value, view: {} }) : saved
   for (const file of [honest, honest.recording, link.ok ? `https://example.org/#${link.value}` : ""])
@@ -61,7 +61,7 @@ test("a result, its recording and its link get the same points, time and hints",
     })
 })
 
-test("the grader repeats a goal's test, and accepts no recorded result for it", async () => {
+test("the grader repeats a goal's test, and accepts no recorded result for it @medium", async () => {
   const tested = scenarioOf(examText.replace(/expect: .*"/, "test: [{run: kubectl delete namespace shop}]"))
   const solved = takeExam(tested, "d", (cluster) => {
     cluster.run(seconds(5))
@@ -125,7 +125,7 @@ test("an easier script earns nothing, whether it was started or swapped in @slow
 test.each([
   ["{}", ["host/crash", "rewind"]],
   ["{allow: [machines, rewind]}", []],
-])("with exam: %s the forbidden actions are %j; what follows the end is free", async (settings, expected) => {
+])("with exam: %s the forbidden actions are %j; what follows the end is free @medium", async (settings, expected) => {
   const scenario = scenarioOf(examText.replace("{}", settings))
   const { recording } = takeExam(scenario, "e", (cluster) => {
     cluster.sendToHost("node-1", { type: "host/crash" })

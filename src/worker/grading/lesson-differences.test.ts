@@ -35,14 +35,14 @@ function differences(lines: readonly string[], fields: Partial<Saved> = {}) {
 const failure = { subject: "Action 1 (false)", recorded: "exit code 0", replayed: "exit code 1" }
 const outcomes = { actions: { 1: "exit code 0", 2: "exit code 0" }, state: { "Deployment default/web": "1 ready" } }
 
-test("a complete replay compares the commands and the final state", () => {
+test("a complete replay compares the commands and the final state @medium", () => {
   expect(differences(["false", "true"], { outcomes })).toEqual([
     failure,
     { subject: "Deployment default/web", recorded: "1 ready", replayed: "missing" },
   ])
 })
 
-test("if the page was left open, the replay stops early and does not compare the final state", () => {
+test("if the page was left open, the replay stops early and does not compare the final state @medium", () => {
   expect(differences(["false", "true"], { outcomes, now: minutes(24 * 60) })).toEqual([failure])
 })
 

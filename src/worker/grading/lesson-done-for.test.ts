@@ -39,7 +39,7 @@ const helped = take("a", true)
 const half = { points: 1, pointsMax: 2, passed: false }
 const full = { points: 2, pointsMax: 2, passed: true }
 
-test("a task that was done for the student completes the lesson, and earns no point", () => {
+test("a task that was done for the student completes the lesson, and earns no point @medium", () => {
   expect(helped.record.doneAt).toBeDefined()
   expect(lessonScore(helped.record)).toEqual(half)
   expect(verified(helped.record, [helped])).toMatchObject({

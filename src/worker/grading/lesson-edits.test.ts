@@ -45,7 +45,7 @@ function verified(files: Files, edit = (json: string) => json, { record, cluster
 
 const whole = { points: 2, pointsMax: 2, passed: true, flags: [], notes: [] }
 
-test("other words, and a comment in a manifest, change nothing", () => {
+test("other words, and a comment in a manifest, change nothing @medium", () => {
   const translated = text
     .replace("Edits", "Änderungen")
     .replace("Not yet", "Noch nicht")
@@ -144,16 +144,19 @@ test.each([
   ])
 })
 
-test.each(["check", "requirement"])("a renamed %s keeps its point on the home, as on the sheet", (directive) => {
-  const [half, files] = [halfDone(directive), lessonWith(["a2", "b"], directive)]
-  half.enter("kubectl delete namespace a")
-  half.reopen(files)
-  const score = { points: 1, pointsMax: 2 }
-  expect([lessonScore(half.record), verified(files, undefined, half)]).toMatchObject([
-    score,
-    { ...score, flags: [], notes: [] },
-  ])
-})
+test.each(["check", "requirement"])(
+  "a renamed %s keeps its point on the home, as on the sheet @medium",
+  (directive) => {
+    const [half, files] = [halfDone(directive), lessonWith(["a2", "b"], directive)]
+    half.enter("kubectl delete namespace a")
+    half.reopen(files)
+    const score = { points: 1, pointsMax: 2 }
+    expect([lessonScore(half.record), verified(files, undefined, half)]).toMatchObject([
+      score,
+      { ...score, flags: [], notes: [] },
+    ])
+  },
+)
 
 test("a task that was cut out of the recording is not excused @slow", () => {
   const half = halfDone()

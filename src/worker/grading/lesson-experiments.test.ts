@@ -48,7 +48,7 @@ function workWith(answers: readonly string[], files: Files, taken: Files): Lesso
   return { assignment: "sizing", files, released: [], record, clusters: [{ id: "a", saved }] }
 }
 
-test("any values that meet the goals earn the point", () => {
+test("any values that meet the goals earn the point @medium", () => {
   expect(grade(["replicas=4"])).toMatchObject({ points: 1, pointsMax: 1, passed: true, flags: [], notes: [] })
 })
 
@@ -63,7 +63,7 @@ test.each([[[]], [["replicas=2"]], [["replicas=9"]], [["replicas=3 replicas=4"]]
   },
 )
 
-test("an experiment is excused only if the recording shows that it was added later", () => {
+test("an experiment is excused only if the recording shows that it was added later @medium", () => {
   expect(grade(["replicas=3"], withSecond, experimentLesson)).toMatchObject({ points: 1, pointsMax: 1 })
   expect(grade(["replicas=3"], withSecond)).toMatchObject({ points: 1, pointsMax: 2 })
 })
@@ -82,7 +82,7 @@ function gradeFrom(
 const flagged = { points: 0, flags: [expect.stringContaining("does not confirm")] }
 
 test.each([{ engine: "other" }, { earlierEngines: ["other"] }])(
-  "with %j, a neighbour of a passing value counts",
+  "with %j, a neighbour of a passing value counts @medium",
   (fields) => {
     expect(gradeFrom(fields, ["replicas=2"])).toMatchObject({
       points: 1,
@@ -92,7 +92,7 @@ test.each([{ engine: "other" }, { earlierEngines: ["other"] }])(
   },
 )
 
-test("other values from another engine earn nothing, and get both scores instead of a flag", () => {
+test("other values from another engine earn nothing, and get both scores instead of a flag @medium", () => {
   expect(gradeFrom({ engine: "other" }, ["replicas=1"])).toMatchObject({
     points: 0,
     recordedPoints: 1,
@@ -120,13 +120,13 @@ test.each(["replicas=1", "replicas=9"])(
   },
 )
 
-test("a value that failed in the student's own release is refuted, and naming another engine earns no point", () => {
+test("a value that failed in the student's own release is refuted, and naming another engine earns no point @medium", () => {
   const table = builtin(true, "replicas=3")
   expect(gradeFrom({ engine: "released" }, ["replicas=2"], table)).toMatchObject(flagged)
   expect(gradeFrom({ engine: "made up" }, ["replicas=2"], table)).toMatchObject({ points: 0, recordedPoints: 1 })
 })
 
-test("a copy of an experiment that no longer ships is an author's for later engines", () => {
+test("a copy of an experiment that no longer ships is an author's for later engines @medium", () => {
   expect(gradeFrom({ engine: "later" }, ["replicas=2"], builtin(false, "replicas=3"))).toMatchObject({ points: 1 })
 })
 
@@ -149,7 +149,7 @@ test.each([
   [{ earlierEngines: ["c5d2ca8c6c5bbbfa"] }, 1],
   [{ engine: "other" }, 0],
   [{}, 0],
-])("with %j, values that pass only with the start of 0.4.0 earn %i", (fields, points) => {
+])("with %j, values that pass only with the start of 0.4.0 earn %i @medium", (fields, points) => {
   // 0.4.0 waited for 60 s at most, so its run ends before these Pods are ready.
   const slow = "readinessProbe: {tcpSocket: {port: 8080}, initialDelaySeconds: 80}"
   const files = {

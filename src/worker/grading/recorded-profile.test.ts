@@ -31,7 +31,7 @@ describe("an exam that names no profile", () => {
     text: JSON.stringify(result),
   })
 
-  test("grades this engine's result of the first profile on that one, with a flag", async () => {
+  test("grades this engine's result of the first profile on that one, with a flag @medium", async () => {
     const graded = await grade(scenario, submission(takenOn(1)))
     expect(graded).toMatchObject({ status: "flagged", points: 5 })
     expect(notesOf(graded)).toEqual([profileFlag(1)])
@@ -71,7 +71,7 @@ function verified(files: Files, attempt: LessonAttempt, changes: object = {}, re
   return verify({ ...work, type: "verify", assignment: "a", files, released: [] })
 }
 
-test("a lesson that names no profile is graded on the first if it was taken on that", () => {
+test("a lesson that names no profile is graded on the first if it was taken on that @medium", () => {
   const files = {
     "lesson.md": `---
 id: a
@@ -97,7 +97,7 @@ Create a namespace.
   })
 })
 
-test("values that pass on the first profile count only from an earlier engine, if the experiment names none", () => {
+test("values that pass on the first profile count only from an earlier engine, if the experiment names none @medium", () => {
   const experiment = experimentLesson["size.yaml"]
     .replace("profile: 4, ", "")
     .replace(/expect: (.*)\}/, `expect: "$1 && ${onFirstProfile}"}`)

@@ -33,7 +33,7 @@ function graded(line: string | undefined, own = files): Verification {
   return verify({ type: "verify", assignment: "lab", files, released: [], record, clusters })
 }
 
-test("a lab's task counts if its verify script passes in the replay", () => {
+test("a lab's task counts if its verify script passes in the replay @medium", () => {
   expect(graded("sleep 2; k delete configmap old")).toMatchObject({
     points: 1,
     passed: true,

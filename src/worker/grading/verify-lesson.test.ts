@@ -38,7 +38,7 @@ const withInput = (work: Work, body: Body): Work => ({
   }),
 })
 
-test("a completed lesson passes", () => {
+test("a completed lesson passes @medium", () => {
   expect(verified(complete)).toMatchObject({
     points: 2,
     pointsMax: 2,
@@ -113,7 +113,7 @@ test("a lesson with neither tasks nor predictions is passed by finishing it in a
   ]).toMatchObject([{ passed: true }, { passed: false }, { passed: false }])
 })
 
-test("a goal counts if it passes within minutes of the last save", () => {
+test("a goal counts if it passes within minutes of the last save @medium", () => {
   const files = { "lesson.md": text.replace("id: second,", "id: second, stable: 5m,") }
   expect(verified(complete, { files })).toMatchObject({ points: 2 })
 })

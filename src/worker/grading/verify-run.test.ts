@@ -225,7 +225,7 @@ describe("an exam", () => {
   })
 })
 
-test("a task of a timed exam passes only with all of its checks", () => {
+test("a task of a timed exam passes only with all of its checks @medium", () => {
   const check = (name: string): string => `{text: a, points: 1, expect: "exists('Namespace', '${name}')"}`
   const task = (name: string, ...checks: readonly string[]): string =>
     `{name: ${name}, title: A, text: a, checks: [${checks.map(check).join()}]}`
@@ -286,7 +286,7 @@ describe("a drill with a diagnosis", () => {
     expect(work).toMatchObject({ points: 5, diagnosed: true, flags: [], notes: [] })
   })
 
-  test("is not diagnosed by a second answer on another branch", () => {
+  test("is not diagnosed by a second answer on another branch @medium", () => {
     const [wrong, right] = [answered(answer("culprit", "hosts/node-2")), answered(answer("culprit", "hosts/node-1"))]
     const branches = [...wrong.branches, ...right.branches.map((main) => ({ ...main, id: 2 }))]
     expect(verified({ ...right, branch: 2, branches }, [candidate(asking)])).toMatchObject({ diagnosed: false })

@@ -51,7 +51,7 @@ async function podsOf(page: FakePage): Promise<readonly PodView[]> {
   return [...pods.values()].filter(({ namespace }) => namespace === "default")
 }
 
-describe("the explanation of a Pod that replaced a deleted one", () => {
+describe("the explanation of a Pod that replaced a deleted one @medium", () => {
   let page: FakePage
   let key: string
   let explanation: readonly string[]

@@ -37,7 +37,7 @@ describe("an event log", () => {
     ])
   })
 
-  it("stays bounded over ten hours, and counts the lines it drops", () => {
+  it("stays bounded over ten hours, and counts the lines it drops @medium", () => {
     const eventLog = new EventLog()
     const sizes: number[] = []
     let lineCount = 0

@@ -175,7 +175,7 @@ class ModelSession {
 
 describe("a simulation's history", () => {
   it.each([1, 2] as const)(
-    "matches a fresh replay of every branch after any mix of runs, inputs, seeks, forks and saves (%i shards)",
+    "matches a fresh replay of every branch after any mix of runs, inputs, seeks, forks and saves (%i shards) @medium",
     async (shards) => {
       await fc.assert(
         fc.asyncProperty(actions, async (list) => {

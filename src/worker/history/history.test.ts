@@ -82,7 +82,7 @@ const checkpoint = (id: number, work: number): Checkpoint => ({
 })
 
 describe("checkpoints", () => {
-  it("are bounded, have gaps that grow with age, and include the first and the last", () => {
+  it("are bounded, have gaps that grow with age, and include the first and the last @medium", () => {
     const branches = new Branches()
     const checkpoints = new Checkpoints()
     for (let i = 0; i <= 60_000; i += 10) {

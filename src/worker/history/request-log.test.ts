@@ -46,7 +46,7 @@ it("finds the same path after a rewind and after reopening, and none before the 
 it.each([
   ["an exam", examText, { student: "s1" }],
   ["a drill that hides its cluster", examText.replace("exam: {}", "knowledge: Commands"), {}],
-])("shows no requests in %s", async (_, text, more) => {
+])("shows no requests in %s @medium", async (_, text, more) => {
   const page = await new FakePage(1).boot()
   page.send({ type: "play", input: { type: "play/start", script: scenarioOf(text).script, ...more } })
   page.send({ type: "run", run: "1", line: "curl node-1", follow: false })
@@ -56,7 +56,7 @@ it.each([
   expect(page.last("refused")).toBeDefined()
 })
 
-it("refuses the query in a cluster that runs in two workers", async () => {
+it("refuses the query in a cluster that runs in two workers @medium", async () => {
   const page = await new FakePage(2).boot(1, { nodes: 1 })
   expect(await query(page)).toBeUndefined()
   expect(page.last("refused")?.why.say).toBe("paths/off")

@@ -78,7 +78,7 @@ it("a scenario run is reported as it progresses, runs until an expression is tru
   expect("error" in again ? again.error : again.hash()).toBe(hash)
 })
 
-it("an invalid script is refused with the field's name, and nothing runs", async () => {
+it("an invalid script is refused with the field's name, and nothing runs @medium", async () => {
   const page = await new FakePage().boot(1)
   page.send({
     type: "play",
@@ -127,7 +127,7 @@ it.each<readonly [who: string, start: Extract<ScenarioInput, { type: "play/start
   },
 )
 
-it("the answer to a diagnosis survives a rewind, and cannot be replaced", async () => {
+it("the answer to a diagnosis survives a rewind, and cannot be replaced @medium", async () => {
   const script: WrittenScript = {
     timeline: [{ name: "cause", at: "0s", fault: { kind: "KubeletDown", target: { names: ["node-1"] } } }],
     goals: [{ name: "late", expect: "elapsed > duration('2s')" }],

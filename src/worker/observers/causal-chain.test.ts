@@ -72,7 +72,7 @@ describe("following an action in slow motion", () => {
     expect(checkpoints.at(-1)?.[1]).toBeLessThan(350 + 10)
   })
 
-  it("speeds up a long chain smoothly", () => {
+  it("speeds up a long chain smoothly @medium", () => {
     const events = Array.from({ length: 200 }, (_, i) => flight(i * 1_000, (i + 1) * 1_000))
     const { moments: checkpoints, ended } = play(events, 1)
     const hops = checkpoints.map(([, wall], i) => wall - (checkpoints[i - 1]?.[1] ?? 0))

@@ -25,7 +25,7 @@ it("never shows two leaders: a hung scheduler stops leading, and another takes o
   expect(leaders()).toEqual(["control-plane-1", "control-plane-2"].filter((name) => name !== first))
 })
 
-it("marks the last running etcd member as leaderless until another returns", () => {
+it("marks the last running etcd member as leaderless until another returns @medium", () => {
   const laptop = new Laptop({ controlPlanes: 3, etcd: 3, nodes: 0 })
   const leaderless = (): readonly string[] => {
     const [kernel] = laptop.world.kernels
@@ -45,7 +45,7 @@ it("marks the last running etcd member as leaderless until another returns", () 
   expect(leaderless()).toEqual([])
 })
 
-it("distinguishes a kubelet that has not started from one that has exited", () => {
+it("distinguishes a kubelet that has not started from one that has exited @medium", () => {
   const world = new World(openCluster(defaultTopology, { epochMicros: 0, shards: 1 }).setup)
   const [kernel] = world.kernels
   const kubelet = (): string | undefined =>

@@ -68,7 +68,7 @@ it("reports the absence of traffic once, then only changes, in bounded batches",
   expect(sentOf([...(first?.flows[0]?.spans ?? []), ...(next?.flows[0]?.spans ?? []), ...rest])).toBeGreaterThan(610)
 })
 
-it("reports a past that needs several batches without a gap", () => {
+it("reports a past that needs several batches without a gap @medium", () => {
   const net = new Net()
   net.input(3, 2, start())
   net.run(500)

@@ -21,7 +21,7 @@ function after(...commands: readonly string[]): HeadlessCluster {
   return cluster
 }
 
-test.each(["deployments", "services"])("in a rollout, %s are diagnosed by the new Pod", (plural) => {
+test.each(["deployments", "services"])("in a rollout, %s are diagnosed by the new Pod @medium", (plural) => {
   const { kernel } = after(
     "kubectl create deployment web --image=nginx:nope -- false; kubectl expose deployment web --port=80",
     "kubectl set image deployment web nginx=nginx:1.27",
@@ -34,13 +34,16 @@ test.each(["deployments", "services"])("in a rollout, %s are diagnosed by the ne
   }
 })
 
-test.each(["", "from: [{namespaceSelector: {}}],"])("a rule for the port beats one for every peer: %j", (peers) => {
-  const rules = `{${peers} ports: [{port: 9090}]}, {from: [{podSelector: {matchLabels: {run: clinet}}}], ports: [{port: 80}]}`
-  const cluster = after(
-    "kubectl run web --image=nginx:1.27 --port=80 --expose; kubectl run client --image=curlimages/curl -- sleep 3600",
-    `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}, spec: {podSelector: {matchLabels: {run: web}}, ingress: [${rules}]}}' | kubectl apply -f -`,
-  )
-  expect(outcomeOf(pathOfCommand(cluster, () => cluster.command("kubectl exec client -- curl -m 2 web")))).toBe(
-    "stopped at policy: NetworkPolicy p, spec.ingress[1].from",
-  )
-})
+test.each(["", "from: [{namespaceSelector: {}}],"])(
+  "a rule for the port beats one for every peer: %j @medium",
+  (peers) => {
+    const rules = `{${peers} ports: [{port: 9090}]}, {from: [{podSelector: {matchLabels: {run: clinet}}}], ports: [{port: 80}]}`
+    const cluster = after(
+      "kubectl run web --image=nginx:1.27 --port=80 --expose; kubectl run client --image=curlimages/curl -- sleep 3600",
+      `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}, spec: {podSelector: {matchLabels: {run: web}}, ingress: [${rules}]}}' | kubectl apply -f -`,
+    )
+    expect(outcomeOf(pathOfCommand(cluster, () => cluster.command("kubectl exec client -- curl -m 2 web")))).toBe(
+      "stopped at policy: NetworkPolicy p, spec.ingress[1].from",
+    )
+  },
+)

@@ -67,7 +67,7 @@ describe("a Pod", () => {
   })
 })
 
-test("a stuck rollout has one track for its new Pods, and one for the old", () => {
+test("a stuck rollout has one track for its new Pods, and one for the old @medium", () => {
   const cluster = after(
     "kubectl create deployment web --image=nginx:1.27 --replicas=3",
     "kubectl set image deployment/web nginx=nginx:1.72",
@@ -120,7 +120,7 @@ describe("a request to the API server", () => {
   })
 })
 
-test("an earlier request keeps its stop after the repair, and says that its cause is gone", () => {
+test("an earlier request keeps its stop after the repair, and says that its cause is gone @medium", () => {
   const cluster = after(
     "kubectl create deployment web --image=nginx:1.27; kubectl expose deployment web --port=80 --target-port=81",
     "kubectl run client --image=busybox:1.37 -- sleep 3600",
@@ -134,7 +134,7 @@ test("an earlier request keeps its stop after the repair, and says that its caus
   expect(textOf(path)).toContain("the cluster shows no cause for it now")
 })
 
-test("an earlier request says so if the object that it blames was edited after it", () => {
+test("an earlier request says so if the object that it blames was edited after it @medium", () => {
   const cluster = after(
     "kubectl create deployment web --image=nginx:1.27 --replicas=0; kubectl expose deployment web --port=80",
   )
@@ -178,7 +178,7 @@ test("a repeated request replaces the earlier one once it is answered or slow", 
   expect(outcomesAt(cluster.kernel.now)).toEqual(["succeeded", "succeeded"])
 })
 
-test("a workload that owns itself has a path, and a Deployment's earlier ReplicaSet has none", () => {
+test("a workload that owns itself has a path, and a Deployment's earlier ReplicaSet has none @medium", () => {
   const cluster = after("kubectl create deployment web --image=nginx:1.27")
   const earlier = cluster.command("kubectl get replicasets -o jsonpath={.items[0].metadata.name}").output.trim()
   const owner = `{"apiVersion":"apps/v1","kind":"Deployment","name":"web","uid":"'$(kubectl get deploy web -o jsonpath={.metadata.uid})'","controller":true}`

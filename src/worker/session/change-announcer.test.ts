@@ -28,7 +28,7 @@ test.each([
   ["output", "echo hello"],
   ["a changed object", "kubectl label namespace default a=b > /dev/null"],
   ["a stopped process", "ssh node-1 systemctl stop kubelet > /dev/null 2>&1"],
-])("%s is announced once", async (_, command) => {
+])("%s is announced once @medium", async (_, command) => {
   const page = await idle()
   page.send({ type: "run", run: "1", line: `sleep 3; ${command}; sleep 60`, follow: false })
   await page.advance(1_000, 250)

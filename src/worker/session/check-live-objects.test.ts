@@ -17,7 +17,7 @@ const errorsIn = (text: string) =>
 
 const textOf = (key: string) => JSON.stringify(objectAt(kernel, key))
 
-test("no live object has an error", () => {
+test("no live object has an error @medium", () => {
   const keys = etcdSnapshot(kernel)?.changes.map(({ key }) => key) ?? []
   expect(keys).toContain("jobs/default/once")
   expect(keys.flatMap((key) => errorsIn(textOf(key)).map((path) => `${key}: ${path}`))).toEqual([])

@@ -29,7 +29,7 @@ async function start(script?: WrittenScript, student?: string): Promise<FakePage
   return page
 }
 
-test("advises in the sandbox without changing the history, and knows what a rewind has left behind", async () => {
+test("advises in the sandbox without changing the history, and knows what a rewind has left behind @medium", async () => {
   const page = await start()
   const before = await page.record()
   expect((await ask(page, elsewhere))?.text).toContain("kube-system")

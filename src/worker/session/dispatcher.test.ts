@@ -9,7 +9,7 @@ const conditionOf = ({ hosts }: Frame, name: string): string | undefined =>
   hosts.find((host) => host.name === name)?.condition
 
 describe("the dispatcher", () => {
-  it("queues requests while a simulated cluster (a world) boots, and runs its first minute", async () => {
+  it("queues requests while a simulated cluster (a world) boots, and runs its first minute @medium", async () => {
     const page = new FakePage()
     page.send(
       { type: "boot", id: 0, seed: 1, topology: {} },
@@ -21,7 +21,7 @@ describe("the dispatcher", () => {
     expect((await page.frame()).now).toBe(60_000_000)
   })
 
-  it("keeps the current world when another cannot be opened", async () => {
+  it("keeps the current world when another cannot be opened @medium", async () => {
     const page = await new FakePage().boot()
     await page.boot(2, { colour: "red" })
     expect(page.last("refused")).toMatchObject({
@@ -53,7 +53,7 @@ describe("a session", () => {
     expect((await page.frame()).now).toBeGreaterThan(60_090_000)
   })
 
-  it("applies an action immediately when it arrives together with a pause", async () => {
+  it("applies an action immediately when it arrives together with a pause @medium", async () => {
     const page = await new FakePage().boot()
     await page.frame()
     page.send({ type: "pace", playing: true, speed: 1 })
@@ -121,7 +121,7 @@ describe("a session", () => {
     expect(ended).toMatchObject({ playing: true, following: { on: false } })
   })
 
-  it("follows an action while paused only on request, and stops following on any playback request", async () => {
+  it("follows an action while paused only on request, and stops following on any playback request @medium", async () => {
     const page = await new FakePage().boot()
     page.send({ type: "act", action: { type: "process/kill", host: "node-1", process: "kubelet" }, follow: true })
     expect((await page.frame()).following.on).toBe(false)

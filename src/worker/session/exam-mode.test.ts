@@ -55,7 +55,7 @@ test("an exam hides the cause and refuses the sandbox's tools, also when reopene
   expect(await page.frame()).toMatchObject({ exam: { student: "a" }, lines: [], pods: [], scenarioRun: { points: 5 } })
 })
 
-test("the author can allow features, but not replacing the script or rewinding to before the exam", async () => {
+test("the author can allow features, but not replacing the script or rewinding to before the exam @medium", async () => {
   const page = await startExam(examText.replace("{}", "{allow: [machines, instructor, rewind, narration]}"))
   const { hosts, lines } = await page.frame()
   expect(hosts.flatMap(({ processes }) => processes)).toContainEqual({ name: "kubelet", condition: "stopped" })

@@ -36,7 +36,7 @@ test("reading gives the experiment and its topology, or the files that it lacks"
 test.each([
   [2, false],
   [3, true],
-])("a run with %d replicas ends with a link and its goal met: %s", async (replicas, isMet) => {
+])("a run with %d replicas ends with a link and its goal met: %s @medium", async (replicas, isMet) => {
   const { experiments, responses } = open()
   // A damaged snapshot is ignored.
   await experiments.handle({ ...run, values: { replicas }, wantsLink: true, snapshot: new Uint8Array(4) })
@@ -55,7 +55,7 @@ test("a request that is cancelled at once gets no response, and others go on", a
   expect(responses).toMatchObject([{ id: "b" }])
 })
 
-test("a run that is cancelled later sends nothing", async () => {
+test("a run that is cancelled later sends nothing @medium", async () => {
   const { experiments, responses } = open()
   const running = experiments.handle(run)
   for (let turn = 0; turn < 20; turn++) await Promise.resolve()

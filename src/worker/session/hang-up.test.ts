@@ -84,7 +84,7 @@ describe("a reload with a command in each of many shells", () => {
     expect(outputsOf(page, "unsaved")).toMatchObject([{ type: "terminal/end" }])
   })
 
-  test("replays with the same history", async () => {
+  test("replays with the same history @medium", async () => {
     const { hash } = await page.record()
     expect((await (await reload(page)).record()).hash).toBe(hash)
   })

@@ -168,7 +168,7 @@ describe("a seek", () => {
     expect(await page.frame()).toMatchObject({ now: second(70), branch: 2, end: second(80) })
   })
 
-  it("to an invalid time or branch is refused and changes nothing", async () => {
+  it("to an invalid time or branch is refused and changes nothing @medium", async () => {
     const page = await crashed()
     const { hash } = await page.record()
     page.send({ type: "seek", at: second(-1) }, { type: "seek", at: second(1), branch: 7 })
@@ -259,7 +259,7 @@ describe("a saved world", () => {
     expect((again.last("opened") as Opened).same).toBe(false)
   })
 
-  it("leaves the open world unchanged if it cannot be read", async () => {
+  it("leaves the open world unchanged if it cannot be read @medium", async () => {
     const page = await new FakePage().boot()
     const { saved } = await roundTrip<SaveResponse>(page, { type: "save", id: 1 }, "saved")
     const bad: readonly unknown[] = [

@@ -26,7 +26,7 @@ test("a request finds a sleeping world at the current time", async () => {
   expect((await page.frame()).now).toBe(headStart + seconds(0.2))
 })
 
-test("a hidden tab's world sets no timer, and continues where it stopped", async () => {
+test("a hidden tab's world sets no timer, and continues where it stopped @medium", async () => {
   const page = await playing()
   page.isHidden = true
   await page.advance()

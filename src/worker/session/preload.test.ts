@@ -60,7 +60,7 @@ beforeAll(async () => {
   expected = await outcomeOf(page)
 })
 
-test("a scenario that starts with its cluster has the same history as one that starts after it", async () => {
+test("a scenario that starts with its cluster has the same history as one that starts after it @medium", async () => {
   const page = new FakePage(1)
   expect((await boot(page)).now).toBe(justStarted)
   expect(await outcomeOf(page)).toEqual(expected)
@@ -75,7 +75,7 @@ test("a preloaded scenario waits silently at its opening, and has the same histo
   expect(await outcomeOf(page)).toEqual(expected)
 })
 
-test("a scenario that is opened during its preload has the same history", async () => {
+test("a scenario that is opened during its preload has the same history @medium", async () => {
   const page = new FakePage(1)
   page.send(preload)
   expect((await boot(page)).scenarioRun?.status).toBe("setting")
@@ -122,7 +122,7 @@ describe("a snapshot at the opening", () => {
     await expectRestored(page.last("snapshot")?.snapshot)
   })
 
-  test("from a site has the same history", () => expectRestored(snapshot))
+  test("from a site has the same history @medium", () => expectRestored(snapshot))
 
   test.each([
     ["another script", { scenario: { ...incident.scenario, script: { ...stagedIncident, past: "21s" } } }],

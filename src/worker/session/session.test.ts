@@ -262,7 +262,7 @@ it("completes commands and paths on a machine's console, with or without an exis
   expect(await completed("control-plane", "ls mani")).toEqual(["manifests/"])
 })
 
-it("interrupts a running command by ID, and ignores input for unknown commands", async () => {
+it("interrupts a running command by ID, and ignores input for unknown commands @medium", async () => {
   const page = await new FakePage().boot(1)
   page.send(
     { type: "run", run: "w", line: "kubectl rollout status deploy/nobody --timeout=9m", follow: false },
@@ -402,7 +402,7 @@ it("completes commands without changing the history @slow", async () => {
   expect((await page.record()).hash).toBe(before.hash)
 })
 
-it("completes names from the kubeconfig's namespace", async () => {
+it("completes names from the kubeconfig's namespace @medium", async () => {
   const page = await new FakePage().boot(1)
   await run(page, "kubectl config set-context --current --namespace=kube-system; kubectl get pods")
   page.send(

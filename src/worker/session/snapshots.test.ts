@@ -63,7 +63,7 @@ describe("a saved cluster", () => {
     return page
   }
 
-  test("opens from an older snapshot with its event log and timeline, and needs no new one", async () => {
+  test("opens from an older snapshot with its event log and timeline, and needs no new one @medium", async () => {
     const page = await reopen()
     for (const each of [page, original]) await each.advance(300, 300)
     const [frame, expected] = [await page.frame(), await original.frame()]
@@ -76,7 +76,7 @@ describe("a saved cluster", () => {
     expect(page.last("snapshot")).toBeUndefined()
   })
 
-  test("explains and rewinds to what happened before the snapshot", async () => {
+  test("explains and rewinds to what happened before the snapshot @medium", async () => {
     const page = await reopen()
     const why = { type: "why", id: 1, question: { type: "object", key: "pods/default/web" } } as const
     const { explanation } = await ask(page, why, "explained")
@@ -132,7 +132,7 @@ test("a new cluster is the same whether it boots or starts from the site's snaps
   expect(linesOf(restored)).toEqual(linesOf(booted))
 })
 
-test("a command that is sent while a saved cluster is replayed runs when the replay ends", async () => {
+test("a command that is sent while a saved cluster is replayed runs when the replay ends @medium", async () => {
   const original = await new FakePage(1).boot(1, topology)
   await seek(original, minutes(2))
   const { saved } = await ask(original, { type: "save", id: 1 }, "saved")

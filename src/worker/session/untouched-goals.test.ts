@@ -24,11 +24,11 @@ async function started(): Promise<FakePage> {
   return page
 }
 
-test("a goal is not about to pass before its fault has had an effect, whatever the learner does", async () => {
+test("a goal is not about to pass before its fault has had an effect, whatever the learner does @medium", async () => {
   expect(await goalAfter(await started(), until(61), act, until(63))).toEqual({ holds: true, awaitsFault: true })
 })
 
-test("in a lull of the fault, a goal is about to pass only once the learner has acted", async () => {
+test("in a lull of the fault, a goal is about to pass only once the learner has acted @medium", async () => {
   const page = await started()
   expect(await goalAfter(page, until(75))).toEqual({ holds: true, awaitsFault: true })
   expect(await goalAfter(page, act, until(76))).toEqual({ holds: true, awaitsFault: false })

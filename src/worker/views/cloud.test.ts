@@ -62,7 +62,7 @@ const exposeWeb =
   "kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80 --type=LoadBalancer"
 
 describe("the cloud controller manager", () => {
-  it("taints a stopped instance, leaves a partitioned one alone, and deletes the Node of a terminated one", () => {
+  it("taints a stopped instance, leaves a partitioned one alone, and deletes the Node of a terminated one @medium", () => {
     const lab = new CloudLab()
     lab.shell(exposeWeb, seconds(15))
     lab.act("node-1", "host/crash")
@@ -106,7 +106,7 @@ describe("the cloud controller manager", () => {
     expect(lab.balancers()).toEqual([expect.stringMatching(/^default\/next [\d.]+$/)])
   })
 
-  it("has its load balancers sent to the page when they change", () => {
+  it("has its load balancers sent to the page when they change @medium", () => {
     const lab = new CloudLab(1, { nodes: 1 })
     const shard = new LocalShard(lab.world.kernels[0] as Kernel)
     shard.takeUpdates([])
@@ -114,7 +114,7 @@ describe("the cloud controller manager", () => {
     expect(shard.takeUpdates([]).hosts).toMatchObject([{ name: "cloud", loadBalancers: [{ service: "default/web" }] }])
   })
 
-  it("is absent on bare metal, where a LoadBalancer stays pending", () => {
+  it("is absent on bare metal, where a LoadBalancer stays pending @medium", () => {
     const lab = new CloudLab(1, { nodes: 1, provider: "bare-metal" })
     lab.shell(exposeWeb, seconds(30))
     expect(lab.whyNot("services/default/web")).toEqual(["not/no-cloud"])

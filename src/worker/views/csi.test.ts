@@ -89,7 +89,7 @@ it("keeps a mounted disk through a kubelet restart and a reboot, and a retained 
   )
 })
 
-it("explains a Pending claim, and provisions it when the driver is back", () => {
+it("explains a Pending claim, and provisions it when the driver is back @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   apply(laptop, `${claim("data")}\n---\n${claim("typo", "storageClassName: fast,")}`, 2)
   expect(why(laptop, "persistentvolumeclaims/default/data")).toContain("until a Pod uses it")

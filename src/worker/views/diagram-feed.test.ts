@@ -84,7 +84,7 @@ test("a rollout has an old and a new ReplicaSet, and the sequence shows who wrot
   expect(revisions()).toEqual(["current 2/2", "retired 0/0"])
 })
 
-test("the sequence shows the CRI calls that start a Pod, and how cri-dockerd passes them on", async () => {
+test("the sequence shows the CRI calls that start a Pod, and how cri-dockerd passes them on @medium", async () => {
   const { run, look, diagram } = await openCluster({ nodes: 1, runtimes: ["docker"] })
   const { hosts } = await look()
   const processes = hosts.find(({ name }) => name === "node-1")?.processes.map(({ name }) => name)
@@ -141,7 +141,7 @@ test("a second branch runs in lockstep, and no view changes the history @slow", 
   expect(hashes[0]).toBe(hashes[1])
 })
 
-test("a view that throws reports the error and recovers, while the cluster keeps running", async () => {
+test("a view that throws reports the error and recovers, while the cluster keeps running @medium", async () => {
   const { run, look, diagram, object } = await openCluster({}, { ...everything, parts: ["graph"] })
   const broken = vi.spyOn(ObjectIndex.prototype, "ancestry").mockImplementation(() => {
     throw new Error("broken")
@@ -229,7 +229,7 @@ test("a quota shows how much of each limit is used @slow", async () => {
   expect(object("resourcequotas/default/team")?.gauges).toEqual([{ name: "pods", percent: 25, text: "2/8" }])
 })
 
-test("cards do not blame a corrected image for the old pull error", async () => {
+test("cards do not blame a corrected image for the old pull error @medium", async () => {
   const { run, object, diagram } = await openCluster({ nodes: 1 })
   await run("sleep 8; kubectl run web --image=nginx:1.277", 30)
   expect(object("pods/default/web")?.problem).toMatchObject({ say: "imageNotFound" })

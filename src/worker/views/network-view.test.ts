@@ -8,7 +8,7 @@ import { viewNetwork } from "./network-view.ts"
 const policy = (name: string, spec: string): string =>
   `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: ${name}}, spec: ${spec}}' | kubectl apply -f -`
 
-test("the matrix shows the ports that nodes let through, and names the policies behind it and behind a drop", () => {
+test("the matrix shows the ports that nodes let through, and names the policies behind it and behind a drop @medium", () => {
   const lab = new Lab()
   for (const name of ["api", "web"]) lab.line(`kubectl run ${name} --image=busybox:1.36 -- sleep 3600`)
   const ports = "[{port: 80, endPort: 81}, {port: 82}, {port: 53, protocol: UDP}]"

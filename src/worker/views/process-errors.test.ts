@@ -9,7 +9,7 @@ import { viewHosts } from "../observers/host-view.ts"
 const errorsIn = (reasons: readonly Reason[]): readonly unknown[] =>
   reasons.flatMap(({ about, reasons: more }) => [...(about?.["error"] ? [about["error"]] : []), ...errorsIn(more)])
 
-test('"why not" quotes the error of a misconfigured component', () => {
+test('"why not" quotes the error of a misconfigured component @medium', () => {
   const laptop = new Laptop()
   const errorsOf = (key: string): readonly unknown[] => {
     const kernel = laptop.world.kernels[0] as Kernel

@@ -11,13 +11,13 @@ function withBacklog(): Laptop {
 }
 
 describe("an API server that is behind", () => {
-  it("times out a request whose deadline passed before it reached the queue", () => {
+  it("times out a request whose deadline passed before it reached the queue @medium", () => {
     expect(withBacklog().exec("kubectl get --raw '/api/v1/namespaces/default?timeout=1us'")).toContain(
       "request did not complete within the allotted timeout",
     )
   })
 
-  it("goes on with its queue after its machine was frozen", () => {
+  it("goes on with its queue after its machine was frozen @medium", () => {
     const laptop = withBacklog()
     const run = laptop.enter("for i in $(seq 30); do kubectl get --raw /livez & done; wait")
     for (let i = 0; i < 25; i++) {

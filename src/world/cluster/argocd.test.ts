@@ -13,7 +13,7 @@ beforeAll(() => {
   laptop = new ArgoLaptop()
 })
 
-test("a push is deployed at once, and then only polls write the Application", () => {
+test("a push is deployed at once, and then only polls write the Application @medium", () => {
   const first = laptop.deploy("site", { "web.yaml": web() })
   const second = laptop.push("site", { "web.yaml": web("nginx:1.28") })
   expect(laptop.deployed("site")).toBe("2 nginx:1.28")
@@ -41,7 +41,7 @@ test("a push is deployed at once, and then only polls write the Application", ()
   )
 })
 
-test("drift stays until self-heal is on, which waits longer each time", () => {
+test("drift stays until self-heal is on, which waits longer each time @medium", () => {
   laptop.deploy("drift", { "web.yaml": web() })
   const scale = (): string => laptop.succeed("kubectl scale -n drift deployment web --replicas=1; sleep 1")
   scale()
@@ -61,7 +61,7 @@ test("drift stays until self-heal is on, which waits longer each time", () => {
   expect(laptop.read("drift").status?.history).toHaveLength(1)
 })
 
-test("pruning needs permission, and spares Prune=false and untracked objects", () => {
+test("pruning needs permission, and spares Prune=false and untracked objects @medium", () => {
   const kept = annotated(configMap("kept"), { "sync-options": "Prune=false" })
   laptop.deploy("prune", { "a.yaml": configMap("a"), "b.yaml": configMap("b"), "kept.yaml": kept })
   const names = (): string => laptop.succeed("kubectl get configmap -n prune -o jsonpath='{.items[*].metadata.name}'")

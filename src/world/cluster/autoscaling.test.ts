@@ -38,7 +38,7 @@ const scaled = ["ReplicaSet", "StatefulSet", "ReplicationController"].map((kind)
   ]
 })
 
-it("scales every built-in kind that has a scale subresource", () => {
+it("scales every built-in kind that has a scale subresource @medium", () => {
   const laptop = new Laptop()
   laptop.exec(
     "kubectl apply -f -",
@@ -128,7 +128,7 @@ it("reports unavailable metrics, a missing target and overlapping autoscalers", 
   )
 })
 
-it("kubectl top shows the usage of nodes, Pods and containers once metrics are available", () => {
+it("kubectl top shows the usage of nodes, Pods and containers once metrics are available @medium", () => {
   const laptop = new Laptop()
   expect(laptop.exec("kubectl top pods")).toBe("No resources found in default namespace.\n[0]")
   laptop.exec("kubectl run web --image=nginx:1.27")
@@ -194,7 +194,7 @@ it("kubectl top shows the usage of nodes, Pods and containers once metrics are a
   `)
 })
 
-it("scales on the memory that pending requests use", () => {
+it("scales on the memory that pending requests use @medium", () => {
   const laptop = new Laptop()
   const env = [{ name: "LATENCY_MS", value: "4000" }]
   const spec = {

@@ -27,7 +27,7 @@ describe("the pages of tutorial images", () => {
   const serve = (cluster: HeadlessCluster, name: string, image: string, port: number, flags = ""): string =>
     enter(cluster, `kubectl run ${name} --image=${image} --port=${port} --expose ${flags}`)
 
-  it("counts a changed vote once, through Redis, the worker and PostgreSQL", () => {
+  it("counts a changed vote once, through Redis, the worker and PostgreSQL @medium", () => {
     const cluster = boot(defaultTopology)
     serve(cluster, "redis", "redis:alpine", 6379)
     serve(cluster, "db", "postgres:15-alpine", 5432, "--env=POSTGRES_PASSWORD=postgres")
@@ -39,7 +39,7 @@ describe("the pages of tutorial images", () => {
     expect(open(cluster, "http://result/").body).toMatch(/Cats 0\.0%.*Dogs 100\.0%.*1 vote</s)
   })
 
-  it("signs the guestbook, and gives a browser hello-app's page", () => {
+  it("signs the guestbook, and gives a browser hello-app's page @medium", () => {
     const cluster = boot(defaultTopology)
     serve(cluster, "redis-leader", "redis", 6379)
     serve(cluster, "redis-follower", "gcr.io/google-samples/gb-redis-follower:v2", 6379)
@@ -108,7 +108,7 @@ describe("the laptop's browser", () => {
     expect(open(withShop.fork(), url).visit.result).toBe(error)
   })
 
-  it("shows a rollout Pod by Pod with auto-refresh, and records only its start and stop", () => {
+  it("shows a rollout Pod by Pod with auto-refresh, and records only its start and stop @medium", () => {
     const cluster = withShop.fork()
     open(cluster, "http://node-1:30080/")
     enter(cluster, "kubectl set image deploy/shop-web web=orrery.dev/shop/web:2.0")
@@ -123,7 +123,7 @@ describe("the laptop's browser", () => {
     expect(cluster.recording.inputs.filter(({ body }) => body.type.startsWith("browser/"))).toHaveLength(3)
   })
 
-  it("times out when packets are dropped, and ends a redirect loop", () => {
+  it("times out when packets are dropped, and ends a redirect loop @medium", () => {
     const cluster = withShop.fork()
     const policy =
       "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {matchLabels: {app: shop-web}}}}"

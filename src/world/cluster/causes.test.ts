@@ -41,7 +41,7 @@ function writesBehind(recorder: EventRecorder, event: EventId): readonly string[
 }
 
 describe("the cause of an event", () => {
-  it("leads back to its own request, even if another request shares every fsync and message", () => {
+  it("leads back to its own request, even if another request shares every fsync and message @medium", () => {
     const { lab, witness: recorder } = cluster()
     for (const name of ["web", "api"]) lab.request("POST", deployments, deployment(name, 1))
     lab.run(seconds(40))
@@ -64,7 +64,7 @@ describe("the cause of an event", () => {
     }
   })
 
-  it("is not confused with another request when work waits for an fsync, a scheduling decision, an image pull or a write", () => {
+  it("is not confused with another request when work waits for an fsync, a scheduling decision, an image pull or a write @medium", () => {
     const { lab, witness: recorder } = cluster(1)
     const images = { web: "nginx:1.27", cache: "redis:7", box: "busybox:1.36", proxy: "httpd:2.4" }
     for (const [name, image] of Object.entries(images))
@@ -129,7 +129,7 @@ describe("the cause of an event", () => {
     ])
   })
 
-  it("is the original request, however long the client rate limit delayed it", () => {
+  it("is the original request, however long the client rate limit delayed it @medium", () => {
     const { lab, witness: recorder } = cluster()
     lab.request("POST", deployments, deployment("web", 40))
     lab.run(seconds(12))
@@ -169,7 +169,7 @@ describe("the cause of an event", () => {
     }
   })
 
-  it("is the kill of the previous leader when a new leader takes over the expired Lease", () => {
+  it("is the kill of the previous leader when a new leader takes over the expired Lease @medium", () => {
     const { lab, witness: recorder } = cluster()
     const { now } = lab.world
     lab.fault(1, "process/kill", "kube-controller-manager")
@@ -182,7 +182,7 @@ describe("the cause of an event", () => {
     ])
   })
 
-  it("is the last heartbeat when a node stops responding", () => {
+  it("is the last heartbeat when a node stops responding @medium", () => {
     const { lab, witness: recorder } = cluster()
     lab.run(seconds(15))
     const { now } = lab.world
@@ -230,7 +230,7 @@ describe("the cause of an event", () => {
     ).not.toEqual([])
   })
 
-  it("is the deletion that freed capacity when a pending Pod is scheduled", () => {
+  it("is the deletion that freed capacity when a pending Pod is scheduled @medium", () => {
     const { lab, witness: recorder } = cluster(1)
     for (const name of ["first", "second"]) {
       lab.request("POST", deployments, deployment(name, 1, "3"))

@@ -234,7 +234,7 @@ describe("three control planes with stacked etcd", () => {
   const names = (lab: Lab): readonly string[] =>
     (lab.all("Namespace") as ApiObject[]).map(({ metadata }) => metadata.name)
 
-  it("run one etcd member each, elect one leader and serve requests", () => {
+  it("run one etcd member each, elect one leader and serve requests @medium", () => {
     const lab = three()
     expect(roles(lab)).toEqual([false, false, true])
     expect(readyOf(lab)).toHaveLength(6)
@@ -257,7 +257,7 @@ describe("three control planes with stacked etcd", () => {
     }
   })
 
-  it("accept no writes while two are down, and recover when one returns", () => {
+  it("accept no writes while two are down, and recover when one returns @medium", () => {
     const lab = three()
     for (const host of [2, 3]) lab.fault(host, "host/crash")
     lab.run(seconds(10))

@@ -70,7 +70,7 @@ describe("a node that dies", () => {
     },
   )
 
-  it("serves again with the same Pods if it returns in time", () => {
+  it("serves again with the same Pods if it returns in time @medium", () => {
     const lab = serving()
     const before = lab.pods().map(({ name }) => name)
     lab.fault(3, "host/crash")

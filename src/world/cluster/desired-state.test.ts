@@ -3,7 +3,7 @@ import { minutes, seconds } from "../../core/base/time.ts"
 import { deployments, Lab, nginx } from "../../dev/testing/lab.ts"
 
 describe("desired state", () => {
-  it("is reached: a Deployment gets three ready Pods on three nodes, and a deleted Pod is replaced", () => {
+  it("is reached: a Deployment gets three ready Pods on three nodes, and a deleted Pod is replaced @medium", () => {
     const lab = new Lab()
     lab.request("POST", deployments, nginx())
     lab.run(seconds(15))
@@ -16,7 +16,7 @@ describe("desired state", () => {
     expect(lab.pods().map(({ name }) => name)).not.toContain(first?.name)
   })
 
-  it("keeps the old Pods serving while an image cannot be pulled, and is reached once the image is fixed", () => {
+  it("keeps the old Pods serving while an image cannot be pulled, and is reached once the image is fixed @medium", () => {
     const lab = new Lab()
     lab.request("POST", deployments, nginx())
     lab.run(seconds(15))
@@ -42,7 +42,7 @@ describe("desired state", () => {
     ])
   })
 
-  it("is restored on other nodes five minutes after a node stops responding", () => {
+  it("is restored on other nodes five minutes after a node stops responding @medium", () => {
     const lab = new Lab()
     lab.request("POST", deployments, nginx())
     lab.run(seconds(15))

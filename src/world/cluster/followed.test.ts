@@ -128,7 +128,7 @@ describe("the effects of a learner's action", () => {
     expect(lab.hops).toEqual([])
   })
 
-  it("end when a restarted machine is back: its heartbeats do not count as effects", () => {
+  it("end when a restarted machine is back: its heartbeats do not count as effects @medium", () => {
     const lab = new Lab(1)
     lab.world.input(actorId(3 as HostId, 0), { type: "host/restart" })
     expect(lab.follow()).toBeLessThan(seconds(60))

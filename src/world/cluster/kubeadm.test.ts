@@ -52,7 +52,7 @@ reject control-plane-1
   expect(runCase(session, topologyOf({ setup: "manual", controlPlanes: 3 }))).toEqual([])
 })
 
-it("refuses a join until the machine, the CA hash, the token and the approval are right", () => {
+it("refuses a join until the machine, the CA hash, the token and the approval are right @medium", () => {
   const session = String.raw`
 node-1$ ${join("10.0.0.10")}
 expect ERROR FileAvailable--etc-kubernetes-kubelet.conf[^]*ERROR Port-10250
@@ -80,7 +80,7 @@ reject second
   expect(runCase(session, topologyOf({ provider: "bare-metal" }))).toEqual([])
 })
 
-it("builds a cluster from configuration files, with a named endpoint and its own Service range", () => {
+it("builds a cluster from configuration files, with a named endpoint and its own Service range @medium", () => {
   const name = "echo 10.0.0.10 api.example >> /etc/hosts"
   const session = String.raw`
 control-plane$ ${name}; cat > config.yaml <<END
@@ -192,7 +192,7 @@ expect can upgrade only 1 minor version at a time${upgrade(37, "1.37.2")}${upgra
   expect(runCase(session, topologyOf({ nodes: 1 }))).toEqual([])
 })
 
-it.each(["1.37", "1.38"])("builds a cluster of %s, and says that it behaves like 1.36", (version) => {
+it.each(["1.37", "1.38"])("builds a cluster of %s, and says that it behaves like 1.36 @medium", (version) => {
   const session = String.raw`
 control-plane$ kubeadm init --kubernetes-version stable --pod-network-cidr=10.244.0.0/16
 expect Using Kubernetes version: v${version}[^]*every version behaves like 1.36[^]*initialized successfully
@@ -224,7 +224,7 @@ it("rotates a kubelet's client certificate before it expires, and leaves its kub
   expect(journal).not.toContain("expired")
 })
 
-it("configures a re-imaged worker from the configuration stored in the cluster", () => {
+it("configures a re-imaged worker from the configuration stored in the cluster @medium", () => {
   const cluster = boot(topologyOf({}))
   const edit = "sed 's/rotateCertificates: true/maxPods: 42/'"
   expect(cluster.enter(`kubectl -n kube-system get cm kubelet-config -o yaml | ${edit} | kubectl replace -f -`)).toBe(
@@ -238,7 +238,7 @@ it("configures a re-imaged worker from the configuration stored in the cluster",
   })
 })
 
-it("restores the Service of CoreDNS and the configuration of kube-proxy in the add-on phases", () => {
+it("restores the Service of CoreDNS and the configuration of kube-proxy in the add-on phases @medium", () => {
   const cluster = boot(topologyOf({}))
   cluster.command("kubectl -n kube-system set selector service kube-dns k8s-app=other")
   cluster.command("kubectl -n kube-system patch configmap kube-proxy -p 'data: {config.conf: edited}'")

@@ -25,7 +25,7 @@ const podOf = (name: string, resources: object): object => ({
   spec: { containers: [{ name: "demo", image: "registry.k8s.io/pause:3.8", resources }] },
 })
 
-it("a LimitRange applies default resources to Pods, and a Deployment reports when its Pods exceed the maximum", () => {
+it("a LimitRange applies default resources to Pods, and a Deployment reports when its Pods exceed the maximum @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   const apply = (object: object): string => laptop.exec("kubectl apply -f -", 5, JSON.stringify(object))
   expect(apply(range)).toBe("limitrange/cpu-resource-constraint created\n[0]")

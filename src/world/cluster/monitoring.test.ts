@@ -20,7 +20,7 @@ const errorsOf = (cluster: HeadlessCluster, job: string): readonly string[] =>
     .targets()
     .flatMap((target) => (target.job === job ? [target.lastError] : []))
 
-test("a new cluster scrapes every target, and has no alerts", () => {
+test("a new cluster scrapes every target, and has no alerts @medium", () => {
   const prometheus = prometheusIn(shop)
   expect([
     ...new Set(prometheus.targets().map(({ job, health, lastError }) => `${job} ${health}${lastError}`)),
@@ -44,7 +44,7 @@ test("a new cluster scrapes every target, and has no alerts", () => {
   expect(valuesOf(shop, 'container_memory_working_set_bytes{container="postgres"} / 2^20')).toEqual([40])
 })
 
-test("KubeAPIDown is not pending in a new Prometheus, but is once the API server stops", () => {
+test("KubeAPIDown is not pending in a new Prometheus, but is once the API server stops @medium", () => {
   const cluster = shop.fork()
   const wasActive = 'last_over_time(ALERTS{alertname="KubeAPIDown"}[1h])'
   expect(valuesOf(cluster, wasActive)).toEqual([])
@@ -52,7 +52,7 @@ test("KubeAPIDown is not pending in a new Prometheus, but is once the API server
   expect(valuesOf(cluster, wasActive)).toEqual([1])
 })
 
-test("the shop counts exactly the requests that it gets, and a deleted Pod's series end", () => {
+test("the shop counts exactly the requests that it gets, and a deleted Pod's series end @medium", () => {
   const cluster = shop.fork()
   act(cluster, "for i in 1 2 3 4 5; do curl -s shop-web; done; curl -s shop-web/missing", 15)
   expect(valuesOf(cluster, 'sum(http_requests_total{app="shop-web", code="200"})')).toEqual([5])
@@ -84,7 +84,7 @@ test("a release that fails some requests passes its probes, and reaches Alertman
   expect(notifications).toHaveLength(1)
 })
 
-test("a NetworkPolicy blocks scrapes", () => {
+test("a NetworkPolicy blocks scrapes @medium", () => {
   const cluster = shop.fork()
   const policy =
     "{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {matchLabels: {app: shop-api}}}}"
@@ -118,7 +118,7 @@ metadata: {name: broken}
 spec: {groups: [{name: a, rules: [{alert: A, expr: "rate(up)"}]}]}
 `
 
-test("monitors follow their selectors and those of the Prometheus object, and an invalid rule gets an Event", () => {
+test("monitors follow their selectors and those of the Prometheus object, and an invalid rule gets an Event @medium", () => {
   const cluster = shop.fork()
   act(cluster, "kubectl apply -f -", 25, monitors)
   expect(errorsOf(cluster, "default/api")).toEqual(["sample limit exceeded", "sample limit exceeded"])
@@ -140,7 +140,7 @@ test("monitors follow their selectors and those of the Prometheus object, and an
   ).toContain("remoteWrite is not simulated")
 })
 
-test("history survives a restart of the container, but not its emptyDir", () => {
+test("history survives a restart of the container, but not its emptyDir @medium", () => {
   const cluster = shop.fork()
   const earlier = 'up{job="kube-state-metrics"} offset 50s'
   cluster.sendToHost("control-plane", { type: "process/kill", process: "prometheus" })
@@ -176,7 +176,7 @@ test.each([
   ["/api/v1/rules", /"name":"HighErrorRate"/],
   ["/api/v1/write", /\/api\/v1\/write is not simulated/],
   ["/", /web interface is not simulated/],
-])("serves %s", (request, expected) => {
+])("serves %s @medium", (request, expected) => {
   expect(act(shop.fork(), `curl -s prometheus.monitoring:9090${request}`)).toMatch(expected)
 })
 

@@ -20,7 +20,7 @@ class Console {
 }
 
 describe("the shell of a node", () => {
-  it("runs as root with the machine's processes and files, and starts only on first use", () => {
+  it("runs as root with the machine's processes and files, and starts only on first use @medium", () => {
     const node = new Console()
     const names = (): readonly (string | undefined)[] =>
       node.laptop.world.kernels[0]?.hosts
@@ -41,7 +41,7 @@ describe("the shell of a node", () => {
     expect(node.exec("systemctl is-active containerd; systemctl is-active kubelet")).toBe("active\ninactive\n[3]")
   })
 
-  it("stops and starts the kubelet, and the Node turns NotReady when its Lease expires", () => {
+  it("stops and starts the kubelet, and the Node turns NotReady when its Lease expires @medium", () => {
     const node = new Console()
     expect(node.exec("systemctl status kubelet")).toBe(
       `● kubelet.service - kubelet: The Kubernetes Node Agent
@@ -68,7 +68,7 @@ describe("the shell of a node", () => {
     expect(node.exec("systemctl stop nope")).toBe("Failed to stop nope.service: Unit nope.service not loaded.\n[5]")
   })
 
-  it("shows the kubelet's errors in the journal, and follows it", () => {
+  it("shows the kubelet's errors in the journal, and follows it @medium", () => {
     const node = new Console()
     const followed = node.laptop.enter("journalctl -fu kubelet | cut -d' ' -f5-", {}, node.host)
     expect(node.exec("journalctl -xeu kubelet --no-pager -n 1")).toBe(

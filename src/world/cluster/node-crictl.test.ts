@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { Laptop } from "../../dev/testing/laptop.ts"
 
-it("crictl lists the runtime's containers while the runtime is up, and stops containers, which the kubelet restarts", () => {
+it("crictl lists the runtime's containers while the runtime is up, and stops containers, which the kubelet restarts @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   const on = (line: string): string => laptop.exec(line, 2, undefined, "node-1")
   laptop.exec("kubectl run web --image=nginx:1.28")

@@ -17,7 +17,7 @@ function webCluster(): {
 }
 
 describe("a node's shell", () => {
-  it("prints Service rules as iptables-save does, in a form that a real iptables-restore accepts unchanged", () => {
+  it("prints Service rules as iptables-save does, in a form that a real iptables-restore accepts unchanged @medium", () => {
     const { on, address } = webCluster()
     const lines = on("iptables-save | grep -E 'default/web|POSTROUTING'")
       .replaceAll(address, "10.96.7.7")
@@ -52,7 +52,7 @@ describe("a node's shell", () => {
     `)
   })
 
-  it("shows network devices, routes and tracked connections", () => {
+  it("shows network devices, routes and tracked connections @medium", () => {
     const { on } = webCluster()
     expect(on("ip route")).toMatchInlineSnapshot(`
       "default via 10.0.0.1 dev eth0 
@@ -77,7 +77,7 @@ describe("a node's shell", () => {
     `)
   })
 
-  it("breaks Services by flushing the iptables rules until kube-proxy finds its canary chain gone, and shows that a deleted Pod route is restored", () => {
+  it("breaks Services by flushing the iptables rules until kube-proxy finds its canary chain gone, and shows that a deleted Pod route is restored @medium", () => {
     const { laptop, on, address } = webCluster()
     const curl = (): string => on(`curl -s -m 1 -o /dev/null -w '%{http_code}' http://${address}`, 3)
     expect(curl()).toBe("200[0]")
@@ -102,7 +102,7 @@ describe("a node's shell", () => {
   })
 })
 
-it("the laptop reaches Services by name and address, Pods and node ports through the control plane machine", () => {
+it("the laptop reaches Services by name and address, Pods and node ports through the control plane machine @medium", () => {
   const { laptop, address } = webCluster()
   expect(laptop.exec("nslookup web")).toBe(
     `Server:\t\t10.96.0.10\nAddress:\t10.96.0.10#53\n\nName:\tweb.default.svc.cluster.local\nAddress: ${address}\n\n[0]`,
@@ -138,7 +138,7 @@ it("the laptop reaches Services by name and address, Pods and node ports through
 })
 
 describe("a long-lived connection", () => {
-  it("delivers in order through a Service and NAT, until a host loses its conntrack entry", () => {
+  it("delivers in order through a Service and NAT, until a host loses its conntrack entry @medium", () => {
     const { laptop, on } = webCluster()
     expect(laptop.exec("curl -sk https://10.96.0.1/healthz")).toBe("ok[0]")
     const port = laptop
@@ -163,7 +163,7 @@ describe("a long-lived connection", () => {
     expect(laptop.output(watching)).toMatch(/\[\d\]$/)
   })
 
-  it("is cut by a rule that drops its packets, which leaves the node NotReady until the rule is removed", () => {
+  it("is cut by a rule that drops its packets, which leaves the node NotReady until the rule is removed @medium", () => {
     const { laptop } = webCluster()
     const onPlane = (line: string): string => laptop.exec(line, 1, undefined, "control-plane")
     const node = (): string => laptop.exec("kubectl get node node-1 --no-headers").split(/\s+/)[1] ?? ""
@@ -179,7 +179,7 @@ describe("a long-lived connection", () => {
   })
 })
 
-it("applies the destination machine's rules to a request, even if the port is listening", () => {
+it("applies the destination machine's rules to a request, even if the port is listening @medium", () => {
   const { laptop, on } = webCluster()
   const pod = laptop.exec("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
   expect(laptop.exec(`curl -s -m 2 ${pod} | grep -c Welcome`)).toBe("2\n[0]")
@@ -189,7 +189,7 @@ it("applies the destination machine's rules to a request, even if the port is li
   expect(laptop.exec(`curl -m 2 ${pod}`)).toMatch(/^curl: \(7\)/)
 })
 
-it("matches a range of ports, or every port outside it", () => {
+it("matches a range of ports, or every port outside it @medium", () => {
   const { laptop, on } = webCluster()
   const pod = laptop.exec("kubectl get pods -o wide --no-headers | grep node-1 | awk '{print $6}'").split("\n")[0]
   const answers = (ports: string): boolean => {

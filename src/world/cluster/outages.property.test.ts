@@ -60,7 +60,7 @@ describe("an etcd failure under load @slow", () => {
 })
 
 describe("five minutes without an API server", () => {
-  it("leave running Pods unaffected, and everything converges afterwards", () => {
+  it("leave running Pods unaffected, and everything converges afterwards @medium", () => {
     const lab = new Lab(1, { nodes: 3 })
     lab.request("POST", deployments, nginx())
     lab.run(seconds(30))

@@ -39,7 +39,7 @@ const exported = (saved: Saved, from?: Micros): { readonly script: WrittenScript
   return { script: read.scenario.script, left: omitted }
 }
 
-it("exports a user's actions as a scenario that repeats them at the same times", () => {
+it("exports a user's actions as a scenario that repeats them at the same times @medium", () => {
   const { script, left: omitted } = exported(
     savedWith(
       [70, laptop, { type: "terminal/line", run: "1", line: "kubectl apply -f -", stdin: shop }],
@@ -159,7 +159,7 @@ it("appends an instructor's faults to the running script, with their actual dura
   expect(script.stopWhen).toBeUndefined()
 })
 
-it("replays interleaved instructor and learner actions with the same result", () => {
+it("replays interleaved instructor and learner actions with the same result @medium", () => {
   const cluster = boot(defaultTopology)
   const injectFault = (kind: string, node: string): string => {
     cluster.sendToRunner({ type: "play/fault", fault: { kind, target: { names: [node] } } })
@@ -201,7 +201,7 @@ it("replays interleaved instructor and learner actions with the same result", ()
   )
 })
 
-it("replays traffic at its original times, and recreates the files written on the laptop", () => {
+it("replays traffic at its original times, and recreates the files written on the laptop @medium", () => {
   const flow = {
     id: "visitors",
     target: "web",
@@ -253,7 +253,7 @@ it("replays traffic at its original times, and recreates the files written on th
   expect(evaluate("traffic('visitors').sent")).toBe("700")
 })
 
-it("includes the actions before the first manual fault, so that Pods get the same names", () => {
+it("includes the actions before the first manual fault, so that Pods get the same names @medium", () => {
   const cluster = boot(defaultTopology)
   const pods = (each: HeadlessCluster): string => {
     const result = each.evaluate("pods('app=web').map(p, p.name + ' on ' + p.node)")

@@ -37,7 +37,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- http://web.default.svc.cluster.local/hostname")).toMatch(/^web-.*\[0\]$/s)
   })
 
-  it("refuses connections without endpoints, and stops resolving once deleted", () => {
+  it("refuses connections without endpoints, and stops resolving once deleted @medium", () => {
     const laptop = webCluster()
     laptop.exec("kubectl scale deployment web --replicas=0")
     laptop.run(40)
@@ -115,7 +115,7 @@ describe("a Service", () => {
     expect(inBox(laptop, "wget -qO- web/hostname")).toMatch(/^web-/)
   })
 
-  it("routes to deleted Pods from a node whose kube-proxy is frozen", () => {
+  it("routes to deleted Pods from a node whose kube-proxy is frozen @medium", () => {
     const laptop = webCluster()
     const nodeName = laptop.exec("kubectl get pod box -o jsonpath={.spec.nodeName}").replace("[0]", "")
     laptop.machine(nodeName, { type: "process/hang", process: "kube-proxy" })

@@ -6,7 +6,7 @@ import type { HostNetwork } from "../../machine/net/host-network.ts"
 import { setupOf } from "./headless-cluster.ts"
 import { defaultTopology } from "./topology.ts"
 
-test("the users' machine gets its Service rules back after a reboot", () => {
+test("the users' machine gets its Service rules back after a reboot @medium", () => {
   const setup = setupOf({ ...defaultTopology, nodes: 1 })
   const index = setup.hosts.findIndex(({ name }) => name === "users")
   const world = new World(setup)

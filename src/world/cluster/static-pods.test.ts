@@ -35,7 +35,7 @@ const webProcesses = (lab: Lab): readonly (string | undefined)[] =>
   )
 
 describe("a control plane of static Pods", () => {
-  it("has a Running and Ready mirror Pod in kube-system for each component, on a dedicated Node", () => {
+  it("has a Running and Ready mirror Pod in kube-system for each component, on a dedicated Node @medium", () => {
     const lab = new Lab()
     lab.run(seconds(40))
     const mirrors = components.map((component) => mirrorOf(lab, component))
@@ -62,7 +62,7 @@ describe("a control plane of static Pods", () => {
     expect(node.spec.taints).toEqual([{ key: "node-role.kubernetes.io/control-plane", effect: "NoSchedule" }])
   })
 
-  it("leaves Pods Pending while the scheduler is stopped, and schedules them when it is started", () => {
+  it("leaves Pods Pending while the scheduler is stopped, and schedules them when it is started @medium", () => {
     const lab = new Lab()
     lab.fault(plane, "process/stop", "kube-scheduler")
     lab.run(seconds(10))
@@ -80,7 +80,7 @@ describe("a control plane of static Pods", () => {
     expect(mirrorOf(lab, "kube-scheduler")).toBeDefined()
   })
 
-  it("does not replace a deleted Pod until the stopped controller manager is started again", () => {
+  it("does not replace a deleted Pod until the stopped controller manager is started again @medium", () => {
     const lab = settledLab()
     lab.fault(plane, "process/stop", "kube-controller-manager")
     lab.run(seconds(10))
@@ -92,7 +92,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
   })
 
-  it("has the kubelet restart a killed component and count the restart, while workloads keep running", () => {
+  it("has the kubelet restart a killed component and count the restart, while workloads keep running @medium", () => {
     const lab = settledLab()
     const running = webProcesses(lab)
     for (const component of components) {
@@ -111,7 +111,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true])
   })
 
-  it("backs off restarting a component that keeps exiting", () => {
+  it("backs off restarting a component that keeps exiting @medium", () => {
     const lab = new Lab()
     lab.run(seconds(20))
     for (let i = 0; i < 3; i++) {
@@ -128,7 +128,7 @@ describe("a control plane of static Pods", () => {
     expect([lab.process(plane, "kube-scheduler")?.condition, restartsOf(lab, "kube-scheduler")]).toEqual(["running", 3])
   })
 
-  it("keeps running when a mirror Pod is deleted, and recreates the mirror Pod", () => {
+  it("keeps running when a mirror Pod is deleted, and recreates the mirror Pod @medium", () => {
     const lab = settledLab()
     for (const component of components) {
       const before = [mirrorOf(lab, component), lab.process(plane, component)?.id, restartsOf(lab, component)] as const
@@ -145,7 +145,7 @@ describe("a control plane of static Pods", () => {
     }
   })
 
-  it("keeps etcd's data on the host's disk when etcd is killed or stopped, and when the host restarts", () => {
+  it("keeps etcd's data on the host's disk when etcd is killed or stopped, and when the host restarts @medium", () => {
     const lab = settledLab()
     const uids = (): readonly unknown[] =>
       (lab.all("Pod") as Pod[])
@@ -168,7 +168,7 @@ describe("a control plane of static Pods", () => {
     expect(lab.pods().map(({ ready }) => ready)).toEqual([true, true, true, true])
   })
 
-  it("applies component stops and starts that happened while the kubelet was down", () => {
+  it("applies component stops and starts that happened while the kubelet was down @medium", () => {
     const lab = new Lab()
     lab.fault(plane, "process/stop", "kubelet")
     lab.fault(plane, "process/stop", "kube-scheduler")
@@ -186,7 +186,7 @@ describe("a control plane of static Pods", () => {
     ])
   })
 
-  it("restarts a hung component once its liveness probe has failed for long enough", () => {
+  it("restarts a hung component once its liveness probe has failed for long enough @medium", () => {
     const lab = new Lab()
     lab.run(seconds(30))
     lab.fault(plane, "process/hang", "kube-scheduler")
@@ -197,7 +197,7 @@ describe("a control plane of static Pods", () => {
     expect(messages(lab)).toContain("Container kube-scheduler failed liveness probe, will be restarted")
   })
 
-  it("does not restart a component that hung only briefly", () => {
+  it("does not restart a component that hung only briefly @medium", () => {
     const lab = new Lab()
     lab.run(seconds(30))
     const { id } = lab.process(plane, "kube-controller-manager") ?? {}
@@ -211,7 +211,7 @@ describe("a control plane of static Pods", () => {
     ])
   })
 
-  it("restarts a leader that lost its Lease", () => {
+  it("restarts a leader that lost its Lease @medium", () => {
     const lab = settledLab()
     lab.fault(plane, "process/hang", "kube-apiserver")
     lab.run(seconds(30))

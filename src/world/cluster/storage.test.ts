@@ -36,7 +36,7 @@ const writer = (name: string, script: string): object => ({
   },
 })
 
-it("a Pod is scheduled to its volume's node, and the next Pod reads what the previous one wrote", () => {
+it("a Pod is scheduled to its volume's node, and the next Pod reads what the previous one wrote @medium", () => {
   const laptop = new Laptop({ nodes: 2 })
   laptop.exec("kubectl apply -f volume.yaml", 30)
   expect(laptop.exec("kubectl get pod writer -o wide")).toMatch(/Running.* node-1 /)
@@ -45,7 +45,7 @@ it("a Pod is scheduled to its volume's node, and the next Pod reads what the pre
   expect(laptop.exec("kubectl logs writer").match(/ UTC /g)).toHaveLength(2)
 })
 
-it("a claim binds the smallest sufficient volume, its Pod waits for the binding, and the data outlives the Pod", () => {
+it("a claim binds the smallest sufficient volume, its Pod waits for the binding, and the data outlives the Pod @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   const apply = (object: object, within = 5): string =>
     laptop.exec("kubectl apply -f -", within, JSON.stringify(object))
@@ -75,7 +75,7 @@ it("a claim binds the smallest sufficient volume, its Pod waits for the binding,
   expect(laptop.exec("kubectl delete pv small")).toContain('persistentvolume "small" deleted')
 })
 
-it("a claim without a class gets the newest default class, even one that is created later", () => {
+it("a claim without a class gets the newest default class, even one that is created later @medium", () => {
   const laptop = new Laptop({ nodes: 1, provider: "bare-metal" })
   const apply = (...items: readonly object[]): string =>
     laptop.exec("kubectl apply -f -", 20, JSON.stringify({ apiVersion: "v1", kind: "List", items }))
@@ -95,7 +95,7 @@ it("a claim without a class gets the newest default class, even one that is crea
   ).toBe("early=usual late=better none= [0]")
 })
 
-it("claims bind as in a real cluster, including named, pre-bound and restored volumes", () => {
+it("claims bind as in a real cluster, including named, pre-bound and restored volumes @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   const volumeOf = (
     name: string,
@@ -163,7 +163,7 @@ it("a Pod waits for a missing hostPath of type Directory", () => {
   expect(laptop.exec("kubectl get events")).toContain("hostPath type check failed: /mnt/folder is not a directory")
 })
 
-it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and other Pods are created concurrently", () => {
+it("WaitForFirstConsumer claims each get a volume, also when a Pod has two and other Pods are created concurrently @medium", () => {
   const laptop = new Laptop({ nodes: 1 })
   const localClaim = (name: string): object => ({
     ...claim,
@@ -223,7 +223,7 @@ function withClaim(changes: object): Laptop {
   return laptop
 }
 
-it("a claim that names its class in the legacy annotation gets a volume of that class", () => {
+it("a claim that names its class in the legacy annotation gets a volume of that class @medium", () => {
   const laptop = withClaim({
     metadata: { name: "claim", annotations: { "volume.beta.kubernetes.io/storage-class": "standard" } },
     spec: { ...claim.spec, storageClassName: undefined },

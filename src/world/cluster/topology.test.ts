@@ -77,7 +77,7 @@ describe("a machine that is added", () => {
     expect(lab.placed("web")).toEqual(["node-1", "node-2", "node-3"])
   })
 
-  it("to a cluster without nodes also adds the registry that it pulls from", () => {
+  it("to a cluster without nodes also adds the registry that it pulls from @medium", () => {
     const lab = new TopologyLab({ nodes: 0 })
     lab.request("POST", deployments, nginx("nginx:1.27", 1))
     lab.run(seconds(5))

@@ -12,7 +12,7 @@ function reportOf(scenario: (typeof scenarios)[number]): Report {
 
 describe("agreement with a real control plane", () => {
   for (const scenario of scenarios) {
-    test(`in the recording ${scenario.name}${scenario === nodeKilled ? "" : " @slow"}`, () => {
+    test(`in the recording ${scenario.name}${scenario === nodeKilled ? " @medium" : " @slow"}`, () => {
       const { rows, agreeing, excused, unexcused, uncounted, stale } = reportOf(scenario)
       const agreeingOfAll = (agreeing * rows) / (rows + uncounted.length)
       const summary = `${scenario.name}: ${agreeing.toFixed(1)} % of ${rows} rows agree (${agreeingOfAll.toFixed(1)} % of ${rows + uncounted.length} with those that do not count)`

@@ -148,7 +148,7 @@ function servingLab(container: JsonObject = {}, server?: Program): TrafficLab {
   return lab
 }
 
-it("fails a dead node's share of requests from the crash until its Pod is marked not ready", () => {
+it("fails a dead node's share of requests from the crash until its Pod is marked not ready @medium", () => {
   const lab = servingLab()
   const [victim = ""] = lab.nodes()
   const share = lab.nodes().filter((node) => node === victim).length / 3
@@ -229,7 +229,7 @@ it("with externalTrafficPolicy Local, sends external traffic only to a node's ow
   expect(outcomes.toSorted()).toEqual(["another: timeout", "another: timeout", "its node: answered"])
 })
 
-it("names the NetworkPolicy that drops requests, and leaves open connections alone", () => {
+it("names the NetworkPolicy that drops requests, and leaves open connections alone @medium", () => {
   const lab = new TrafficLab()
   lab.request("POST", deployments, web({}))
   lab.request("POST", "/api/v1/namespaces/default/services", service)

@@ -21,7 +21,7 @@ describe.each([4, 6])("on profile %i", (profile) => {
       },
     )
 
-  test("a request runs for its quota, and waits for the next period", () => {
+  test("a request runs for its quota, and waits for the next period @medium", () => {
     const spans = spansOf(limitedTo("100m"))
     const firstRequest = spans.slice(0, spans.findIndex(({ until }, i) => spans[i + 1]?.from !== until) + 1)
     expect(firstRequest.filter(({ state }) => state === "Running").map(microsOf)).toEqual([
@@ -31,18 +31,18 @@ describe.each([4, 6])("on profile %i", (profile) => {
     expect(waits.map(({ until }) => Math.round(until * 1e6) % 100_000)).toEqual([0, 0, 0])
   })
 
-  test.each(["500m", "1"])("with a limit of %s, it runs in one piece", (cpu) => {
+  test.each(["500m", "1"])("with a limit of %s, it runs in one piece @medium", (cpu) => {
     const spans = spansOf(limitedTo(cpu)).slice(0, 4)
     expect(new Set(spans.map((span) => `${span.state} ${microsOf(span)}`))).toEqual(new Set(["Running 40000"]))
   })
 
-  test("work ends with its machine", () => {
+  test("work ends with its machine @medium", () => {
     const timeline = [{ name: "crash", at: "1s", fault: { kind: "NodeCrash", target: { names: ["node-1"] } } }]
     const { cpuSpans, result } = runSource(limitedTo("10m", { timeline }))
     expect(cpuSpans.get("pods/default/web")?.at(-1)?.until).toBeLessThan((result.history?.from ?? 0) + 1.2)
   })
 
-  test("recording changes no result", () => {
+  test("recording changes no result @medium", () => {
     const plain = runSource(limitedTo("100m", { experiment: plainExperiment }))
     expect(plain.cpuSpans.size).toBe(0)
     expect(runSource(limitedTo("100m")).result).toEqual(plain.result)

@@ -77,7 +77,7 @@ describe("a run", () => {
     expect([...new Set(hits.map(({ place }) => place))]).toEqual([expect.stringMatching(/^\d node-\d 1$/)])
   })
 
-  test("measures readouts and plots", () => {
+  test("measures readouts and plots @medium", () => {
     const ready = "deployment('web').ready"
     const readouts = [
       { label: "failed", value: "traffic('users').failed" },
@@ -113,7 +113,7 @@ describe("a run", () => {
     expect(lostToDns({ retryDns: false })).toBeGreaterThan(20)
   })
 
-  test("says since when requests have been waiting at its end", () => {
+  test("says since when requests have been waiting at its end @medium", () => {
     const traffic = [{ name: "users", to: "svc/web", rps: 20 }]
     const timeline = [{ name: "crash", at: "1s", fault: crash }]
     const history = run(sourceOf({}, { traffic, timeline })).history as ClusterHistory
@@ -121,7 +121,7 @@ describe("a run", () => {
     expect(run(sourceOf()).history?.traffic[0]).not.toHaveProperty("waitingSince")
   })
 
-  test("leaves a gap in a latency plot while no request succeeds, and a condition can test for that", () => {
+  test("leaves a gap in a latency plot while no request succeeds, and a condition can test for that @medium", () => {
     const p99 = "traffic('users', duration('1s')).p99"
     const outage = { ...fault, target: { selector: "app=web", count: 3 }, duration: "4s" }
     const timeline = [
@@ -142,7 +142,7 @@ describe("a run", () => {
     expect(result).toMatchObject({ status: "failed", problems: [expect.stringContaining("periodSeconds")] })
   })
 
-  test("names a plot that never has a value without failing, and titles a goal with its name", () => {
+  test("names a plot that never has a value without failing, and titles a goal with its name @medium", () => {
     const plots = [{ label: "a", value: "events('None')[0].message" }]
     const spec = { timeline: [], goals: [{ name: "keep-all-pods", expect: "true" }] }
     expect(run(sourceOf({ duration: "1s", plots }, spec))).toMatchObject({
@@ -153,12 +153,12 @@ describe("a run", () => {
     })
   })
 
-  test("accepts a fault that lasts no time", () => {
+  test("accepts a fault that lasts no time @medium", () => {
     const timeline = [{ name: "break", at: "1s", fault: { kind: "RegistryOutage", duration: "0s" } }]
     expect(run(sourceOf({ duration: "3s" }, { timeline }))).toMatchObject({ status: "done", problems: [] })
   })
 
-  test("shows why a Deployment cannot create its Pods", () => {
+  test("shows why a Deployment cannot create its Pods @medium", () => {
     const timeline = [
       {
         name: "scale",

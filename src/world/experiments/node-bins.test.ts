@@ -4,7 +4,7 @@ import { runSource, podWith, sourceWith } from "./fixtures/runs.ts"
 
 const requesting = (cpu: string): object => ({ resources: { requests: { cpu, memory: "64Mi" } } })
 
-test("bins hold what the scheduler counts", () => {
+test("bins hold what the scheduler counts @medium", () => {
   const short = { image: "busybox", command: ["true"], ...requesting("500m") }
   const pods = [
     podWith("bare", requesting("100m"), { initContainers: [{ name: "init", ...short }] }),

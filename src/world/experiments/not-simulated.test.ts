@@ -35,7 +35,7 @@ test("an Event is reported", () => {
   )
 })
 
-test("an author's own words are not reported", () => {
+test("an author's own words are not reported @medium", () => {
   const pod = podWith("web", { env: [{ name: "NOTE", value: "billing is not simulated" }] })
   expect(runSource(sourceWith([pod])).notSimulated).toEqual([])
 })

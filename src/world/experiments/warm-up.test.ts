@@ -25,7 +25,7 @@ test("the start-up time does not move the first scaling, and slow Pods are ready
 
 const unready = sourceWith([podWith("web", { readinessProbe: { tcpSocket: { port: 1 } } })])
 
-test("the clock starts after the warm-up even without ready Pods, and the recording keeps it", () => {
+test("the clock starts after the warm-up even without ready Pods, and the recording keeps it @medium", () => {
   const { result, saved } = runSource(unready, {}, { warmUp: seconds(7), seed: 9 })
   expect(result.history).toMatchObject({ from: 68, until: 73 })
   const text = JSON.stringify(writeSaved(saved))
@@ -35,16 +35,16 @@ test("the clock starts after the warm-up even without ready Pods, and the record
   expect(parseSaved(text.replace('"warmUp":', '"warmUp":-')).ok).toBe(false)
 })
 
-test("Pods that never become ready count as a minute", () => {
+test("Pods that never become ready count as a minute @medium", () => {
   expect(warmUpOf(unready)).toBe(seconds(62))
 })
 
-test("a value whose Pods never become ready does not delay the others", () => {
+test("a value whose Pods never become ready does not delay the others @medium", () => {
   const pod = podWith("web", { resources: { requests: { cpu: "{{ n * 3 }}" } } })
   expect(warmUpOf(sourceWith([pod]))).toBeLessThan(seconds(10))
 })
 
-test("the delays of two settings add up", () => {
+test("the delays of two settings add up @medium", () => {
   const pod = podWith(
     "web",
     {
@@ -65,7 +65,7 @@ function countTrials(source: ExperimentSource): number {
   return count
 }
 
-test("each distinct setup is tried once", () => {
+test("each distinct setup is tried once @medium", () => {
   const varied = sourceWith([podWith("web-{{ n }}")])
   expect([sourceWith([]), sourceWith([podWith("fixed")]), varied, varied].map(countTrials)).toEqual([0, 1, 2, 0])
 })

@@ -30,7 +30,7 @@ function clusterWith(replicas: number, container: object = {}, pod: object = {})
 const historyOf = ({ kernel }: HeadlessCluster, from = 79, options = {}) =>
   foldHistory(readHistory(kernel, { from, until: Infinity }, options) as ClusterHistory)
 
-test("a crash shows the machine's real state beside its Node's, and the settings that delay the repair", () => {
+test("a crash shows the machine's real state beside its Node's, and the settings that delay the repair @medium", () => {
   const tolerations = [
     { key: "node.kubernetes.io/unreachable", operator: "Exists", effect: "NoExecute", tolerationSeconds: 20 },
   ]
@@ -80,7 +80,7 @@ test("a Pod that ignores SIGTERM shows its preStop hook and its grace period", (
   ])
 })
 
-test("failed requests keep their times and their total as the counts get coarser, and when their stream restarts", () => {
+test("failed requests keep their times and their total as the counts get coarser, and when their stream restarts @medium", () => {
   const cluster = clusterWith(1)
   cluster.enter("kubectl expose deployment web --port=80")
   cluster.run(seconds(2))
@@ -112,7 +112,7 @@ test("failed requests keep their times and their total as the counts get coarser
   expect(historyOf(cluster).traffic[0]?.failed).toBe(failed)
 })
 
-test("the latest story starts at its action, and stays when it is over", () => {
+test("the latest story starts at its action, and stays when it is over @medium", () => {
   const cluster = clusterWith(1)
   const action = commandAction(toSeconds(cluster.now), "kubectl delete pods --all")
   cluster.enter("kubectl delete pods --all")
@@ -123,7 +123,7 @@ test("the latest story starts at its action, and stays when it is over", () => {
   expect(findStory(cluster.kernel, 60, { actions: [action, commandAction(action.at + 30, "touch a")] })).toEqual(story)
 })
 
-test("a rollout is stuck from its progress deadline until it is undone", () => {
+test("a rollout is stuck from its progress deadline until it is undone @medium", () => {
   const cluster = clusterWith(1)
   cluster.enter(`kubectl patch deployment web -p '{"spec":{"progressDeadlineSeconds":20}}'`)
   cluster.enter("kubectl set image deployment/web web=nginx:1.91")

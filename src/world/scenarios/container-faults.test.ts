@@ -14,7 +14,7 @@ describe("ReadinessFail", () => {
     ["PodKill", web],
     ["PodKill", { ...web, count: 1 }],
     ["PodKill", api],
-  ])("keeps the new container unready after %s of %j, until it ends", (kind, target) => {
+  ])("keeps the new container unready after %s of %j, until it ends @medium", (kind, target) => {
     const pods = `pods('${target.selector}').filter(p, !p.terminating)`
     const run = runScript(
       lab,
@@ -35,7 +35,7 @@ describe("ReadinessFail", () => {
     expect(run.scenarioRun?.status).toBe("passed")
   })
 
-  test("ends for a container that left the target before its status showed it running", () => {
+  test("ends for a container that left the target before its status showed it running @medium", () => {
     const overrides = `{"spec": {"containers": [{"name": "late", "image": "nginx", "lifecycle": {"postStart": {"sleep": {"seconds": 10}}}}]}}`
     const steps = [
       failing(web),
@@ -94,7 +94,7 @@ describe("of two Pods with one name on one node", () => {
   const isHit = (pod: string) => `${pod}.restarts > 0 || !http('far', 'http://' + ${pod}.ip).ok`
 
   test.each(["ContainerKill", "ReadinessFail", "ServerHang", "MemoryLeak"])(
-    "%s hits only that of its namespace",
+    "%s hits only that of its namespace @medium",
     (kind) => {
       const run = runScript(
         cluster,

@@ -24,13 +24,13 @@ function play(source: string, solution?: string): HeadlessCluster {
 describe("users outside the cluster", () => {
   const ingress = fixture("ingress-traffic.yaml")
 
-  test("come through a load balancer", () => {
+  test("come through a load balancer @medium", () => {
     const { scenarioRun, flows } = play(fixture("outside-traffic.yaml"))
     expect(scenarioRun?.status).toBe("passed")
     expect(flows["users"]).toMatchObject({ failed: 0, target: { addresses: ["203.0.113.10"], port: 80 } })
   })
 
-  test("lose no requests to a load balancer that is still being created", () => {
+  test("lose no requests to a load balancer that is still being created @medium", () => {
     const local = ingress
       .replace("entrances.yaml", "local-load-balancer.yaml")
       .replace("ingress/shop", "svc/front, from: outside")
@@ -38,7 +38,7 @@ describe("users outside the cluster", () => {
     expect(play(local.replace(/within.*/, goal)).scenarioRun?.status).toBe("passed")
   })
 
-  test("come through an Ingress, and fail once it is deleted", () => {
+  test("come through an Ingress, and fail once it is deleted @medium", () => {
     const cluster = play(ingress.replace(", failOn4xx: true", ""))
     expect(cluster.scenarioRun?.status).toBe("passed")
     expect(cluster.flows["users"]).toMatchObject({
@@ -50,7 +50,7 @@ describe("users outside the cluster", () => {
     expect(cluster.flows["users"]?.failing.keys()).toEqual(["4xx"])
   })
 
-  test("come through a Gateway", () => {
+  test("come through a Gateway @medium", () => {
     const { scenarioRun, flows } = play(
       ingress
         .replace("[ingress-nginx]", "[gateway]")
@@ -64,7 +64,7 @@ describe("users outside the cluster", () => {
     })
   })
 
-  test("wait for a load balancer, and follow it to a new address", () => {
+  test("wait for a load balancer, and follow it to a new address @medium", () => {
     const expose = "kubectl expose deployment web --port=80 --type=LoadBalancer"
     const { scenarioRun, flows, warnings } = runScript(
       booted,
@@ -87,7 +87,7 @@ describe("users outside the cluster", () => {
     ],
     ["[ingress-nginx]", "[]", "Ingress shop has no address. It needs a controller"],
     ["ingress/shop", "svc/web, from: outside", "Service web has the type ClusterIP"],
-  ])("say why they cannot start if %s becomes %s", (from, to, why) => {
+  ])("say why they cannot start if %s becomes %s @medium", (from, to, why) => {
     const { scenarioRun } = play(ingress.replace(from, to))
     expect(scenarioRun).toMatchObject({ status: "broken", mistakeAt: "traffic[0].to" })
     expect(scenarioRun?.why).toContain(why)
@@ -120,7 +120,7 @@ describe("a bad release", () => {
     },
   )
 
-  test("can be rolled back before its defect shows", () => {
+  test("can be rolled back before its defect shows @medium", () => {
     expect(play(ofImage, rollback.replace("70s", "6s")).scenarioRun?.status).toBe("passed")
   })
 })
@@ -184,7 +184,7 @@ describe("a step's command", () => {
     expect(ended.scenarioRun?.status).toBe("passed")
   })
 
-  test("may be mistyped in a solution", () => {
+  test("may be mistyped in a solution @medium", () => {
     const typo = "timeline: [{name: typo, at: 0s, do: {kubectl: scael}}]"
     expect(play(fixture("goal-title.yaml"), typo).scenarioRun?.status).toBe("passed")
   })

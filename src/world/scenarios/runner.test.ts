@@ -46,7 +46,7 @@ describe("an Always goal", () => {
       "passed",
       "1 == 1",
     ],
-  ])("%s", (_, kubectl, expected, state, evidence) => {
+  ])("%s @medium", (_, kubectl, expected, state, evidence) => {
     expect(
       runScenario([{ at: "2s", do: { kubectl } }], { mode: "Always", within: "10s", expect: expected }).goals,
     ).toMatchObject([{ state, evidence }])
@@ -56,7 +56,7 @@ describe("an Always goal", () => {
     ["5s", "passed"],
     ["1h", "failed"],
   ])(
-    "tolerates an etcd outage only if etcd is back by the deadline: after a crash of %s the run has %s",
+    "tolerates an etcd outage only if etcd is back by the deadline: after a crash of %s the run has %s @medium",
     (duration, status) => {
       const timeline = [{ at: "2s", fault: { ...crash, target: { names: ["control-plane"] }, duration } }]
       expect(runScenario(timeline, { mode: "Always", within: "30s", expect: `${ready} >= 1` }).status).toBe(status)
@@ -82,12 +82,12 @@ describe("an Always goal on traffic", () => {
     manifests: [{ name: "a.yaml", text: shop.replace("selector: {app: web}", "selector: {app: none}") }],
   }
 
-  test("is not failed by the success rate of the first few requests", () => {
+  test("is not failed by the success rate of the first few requests @medium", () => {
     expect(run(lowAtFirst, unserved).status).toBe("passed")
     expect(run("traffic('users').success > 0.5", unserved).status).toBe("failed")
   })
 
-  test("is failed at once by another violation, and by a low rate when the run ends", () => {
+  test("is failed at once by another violation, and by a low rate when the run ends @medium", () => {
     expect(run("traffic('users').success > 0.5 && elapsed > duration('1s')").status).toBe("failed")
     const stopWhen = [{ when: "elapsed > duration('1s')", verdict: "Passed" }]
     expect(run(lowAtFirst, { ...unserved, stopWhen }).goals).toMatchObject([{ state: "failed" }])
@@ -98,7 +98,7 @@ describe("a scenario run", () => {
   const after = (time: string): JsonObject => ({ expect: `elapsed > duration('${time}')` })
 
   test.each(["4s", "6s"])(
-    "continues until a fault has taken effect, even if all other goals are decided after %s",
+    "continues until a fault has taken effect, even if all other goals are decided after %s @medium",
     (time) => {
       expect(
         runScenario(
@@ -114,7 +114,7 @@ describe("a scenario run", () => {
     ["90s", "passed"],
     ["2h", "failed"],
   ])(
-    "waits for the end of a fault only if the fault is short: with a duration of %s the run has %s",
+    "waits for the end of a fault only if the fault is short: with a duration of %s the run has %s @medium",
     (duration, status) => {
       expect(
         runScenario(
@@ -128,7 +128,7 @@ describe("a scenario run", () => {
 })
 
 describe("a fault", () => {
-  test("that targets a number of Pods moves to their replacements when they are deleted", () => {
+  test("that targets a number of Pods moves to their replacements when they are deleted @medium", () => {
     const timeline = [
       { at: "2s", fault: { kind: "ReadinessFail", target: { selector: "app=web", count: 2 } } },
       { at: "5s", do: { kubectl: "delete pods --all" } },
@@ -139,7 +139,7 @@ describe("a fault", () => {
     ).toBe("passed")
   })
 
-  test("does not, by ending, undo another fault that keeps the same machine down", () => {
+  test("does not, by ending, undo another fault that keeps the same machine down @medium", () => {
     const timeline = [
       { at: "1s", fault: { ...crash, duration: "80s" } },
       { at: "5s", fault: { kind: "ZoneOutage", target: { zones: ["zone-b"] }, duration: "5s" } },

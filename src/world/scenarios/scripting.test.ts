@@ -63,7 +63,7 @@ describe("a goal", () => {
     expect(scenario?.goals[0]?.decidedAt).toBeGreaterThan(scenario?.steps[0]?.at ?? Infinity)
   })
 
-  test("is not violated while a new Pod is probed for the first time", () => {
+  test("is not violated while a new Pod is probed for the first time @medium", () => {
     const goal = { mode: "Always", within: "20s", expect: "pods('app=web').all(p, !p.ready || reaches(p.name, 'web'))" }
     expect(run([{ at: "2s", do: { kubectl: "scale deployment/web --replicas=4" } }], goal).scenarioRun?.status).toBe(
       "passed",
@@ -144,7 +144,7 @@ describe("the start of a scenario", () => {
     expect(cluster.now - (cluster.scenarioRun?.startedAt ?? 0)).toBeLessThan(seconds(4))
   })
 
-  test("starts each request stream after its Service's rules", () => {
+  test("starts each request stream after its Service's rules @medium", () => {
     const text = shop.replaceAll("web", "store")
     const cluster = started({
       manifests: [{ name: "store.yaml", text }],

@@ -19,25 +19,25 @@ function play(more: object, manifest = app) {
   return { ...(scene as Scene), result: results[0]?.value, tally: tallyAt(dotsOf(scene?.traffic, axis), axis.until) }
 }
 
-test("the counter leaves out the requests that were timing out before the run, as the result does", () => {
+test("the counter leaves out the requests that were timing out before the run, as the result does @medium", () => {
   const { tally, result } = play({ traffic: [{ ...users, to: "10.96.99.99:80" }] })
   expect(tally.failed).toBeGreaterThan(20)
   expect(tally.failed).toBe(result)
 })
 
-test("a Service that the run deletes has its lines until then", () => {
+test("a Service that the run deletes has its lines until then @medium", () => {
   const { traffic, pods } = play({ traffic: [users], timeline: [at(5, "kubectl delete service web")] })
   expect(traffic?.entrance).toEqual({ kind: "Service", name: "web", hasRules: true })
   expect(pods[0]?.routed).toEqual([{ from: 0, until: expect.closeTo(5.5, -0.5) }])
 })
 
-test("two Services have no common number of endpoints", () => {
+test("two Services have no common number of endpoints @medium", () => {
   const other = `${app}\n---\n{apiVersion: v1, kind: Service, metadata: {name: api}, spec: {selector: {app: api}, ports: [{port: 80}]}}`
   const { traffic } = play({ traffic: [users, { ...users, name: "others", to: "svc/api" }] }, other)
   expect(traffic?.entrance).toEqual({ kind: "Service", name: "web, api" })
 })
 
-test("a Pod that has failed reserves nothing", () => {
+test("a Pod that has failed reserves nothing @medium", () => {
   const pod = `{apiVersion: v1, kind: Pod, metadata: {name: p}, spec: {restartPolicy: Never, containers: [{name: p, image: "busybox:1.37", command: [sh, -c, "sleep 4; exit 1"], resources: {requests: {cpu: 1}}}]}}`
   const [own] = play({}, pod).pods
   expect([own?.requests, own?.spans[0]?.requests, own?.spans.at(-1)?.requests]).toEqual([{ cpu: 1 }, undefined, {}])
@@ -73,7 +73,7 @@ test.each([
     "disruptionBudget",
     "kubectl create pdb web --selector=app=web --min-available=3; sleep 1; kubectl drain node-1 --ignore-daemonsets &",
   ],
-])("a Pod says that a %s is in its way", (obstacle, command) => {
+])("a Pod says that a %s is in its way @medium", (obstacle, command) => {
   const { pods } = play({ traffic: [users], timeline: [at(2, command)] })
   expect(pods.flatMap(({ notes = [] }) => notes)).toContainEqual(expect.objectContaining({ obstacle }))
 })

@@ -19,7 +19,7 @@ const savedOf = (cluster: HeadlessCluster): Saved => ({ ...savedAt(cluster.recor
 const copyOf = (cluster: HeadlessCluster) => runSlices(filteredCopy(savedOf(cluster)))
 const linesOf = ({ saved }: { readonly saved: Saved }) => allInputsOf(saved).flatMap(textsOf)
 
-test("a recording without private values is shared as it is, and is not replayed", () => {
+test("a recording without private values is shared as it is, and is not replayed @medium", () => {
   const saved = savedOf(clusterAfter("kubectl create deployment web --image=nginx"))
   expect(filteredCopy(saved).next()).toEqual({
     done: true,

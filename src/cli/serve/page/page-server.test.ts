@@ -65,7 +65,7 @@ class Page {
 
 const pods = "/api/v1/namespaces/default/pods"
 
-it("serves the page only under its own host names", async () => {
+it("serves the page only under its own host names @medium", async () => {
   const statusFor = (host: string): Promise<number | undefined> =>
     new Promise((resolve) => get(url, { headers: { host } }, (response) => resolve(response.resume().statusCode)))
   expect(url.hostname).toBe("127.0.0.1")
@@ -74,7 +74,7 @@ it("serves the page only under its own host names", async () => {
   expect(await statusFor(`example.test:${url.port}`)).toBe(403)
 })
 
-it("rejects a WebSocket from another origin or for another host, even with the token", async () => {
+it("rejects a WebSocket from another origin or for another host, even with the token @medium", async () => {
   const other = `example.test:${url.port}`
   for (const headers of [
     {},
@@ -86,7 +86,7 @@ it("rejects a WebSocket from another origin or for another host, even with the t
     expect(await new Page(undefined, headers).closed).toContain("403")
 })
 
-it("sends nothing without the token, and keeps the page that has it", async () => {
+it("sends nothing without the token, and keeps the page that has it @medium", async () => {
   const page = await Page.open()
   expect(url.hash).toMatch(/^#token=[\da-f]{64}$/)
   for (const query of ["", "token=admin-token"]) {
@@ -97,7 +97,7 @@ it("sends nothing without the token, and keeps the page that has it", async () =
   await page.sees("node-1")
 })
 
-it("shows and explains what an API client did, also to a page that takes over later", async () => {
+it("shows and explains what an API client did, also to a page that takes over later @medium", async () => {
   const first = await Page.open()
   const body = { metadata: { name: "web" }, spec: { containers: [{ name: "web", image: "nginx" }] } }
   await serving.request(`${pods}?fieldManager=test`, { method: "POST", body, headers: { "user-agent": "Helm/4.0" } })
@@ -114,7 +114,7 @@ it("shows and explains what an API client did, also to a page that takes over la
   expect(explanation?.chains[0]?.sentences.at(-1)).toMatchObject(request)
 })
 
-it("logs a client's writes, also in a namespace named events, but not those to Events and Leases", async () => {
+it("logs a client's writes, also in a namespace named events, but not those to Events and Leases @medium", async () => {
   const page = await Page.open()
   const create = (path: string, name: string) => serving.request(path, { method: "POST", body: { metadata: { name } } })
   const namespace = "/api/v1/namespaces/events"
@@ -125,7 +125,7 @@ it("logs a client's writes, also in a namespace named events, but not those to E
   for (const path of routine) expect(JSON.stringify(page.answers)).not.toContain(`"path":"${path}"`)
 })
 
-it("runs the page's commands and actions in the cluster that API clients see", async () => {
+it("runs the page's commands and actions in the cluster that API clients see @medium", async () => {
   const page = await Page.open()
   page.send({ type: "run", run: "a", line: "kubectl create namespace shop", follow: true })
   await page.sees("namespace/shop created")
@@ -136,7 +136,7 @@ it("runs the page's commands and actions in the cluster that API clients see", a
   await expect.poll(async () => (await serving.request("/api/v1/nodes/node-2")).status).toBe(200)
 })
 
-it("interrupts a running command and a background job when their page leaves", async () => {
+it("interrupts a running command and a background job when their page leaves @medium", async () => {
   const page = await Page.open()
   const late = "until kubectl get namespace go; do sleep 1; done; kubectl create namespace late"
   page.send({ type: "run", run: "b", line: `(${late}) & echo started; ${late}`, shell: "1", follow: false })
@@ -148,7 +148,7 @@ it("interrupts a running command and a background job when their page leaves", a
   expect((await serving.request("/api/v1/namespaces/late")).status).toBe(404)
 })
 
-it("refuses to pause, or to crash the laptop", async () => {
+it("refuses to pause, or to crash the laptop @medium", async () => {
   const page = await Page.open()
   page.send({ type: "pace", playing: false, speed: 1 })
   page.send({ type: "act", action: { type: "host/crash", host: "laptop" } })
@@ -163,7 +163,7 @@ it.each([
   ['{"type":"run","run":"c","line":7,"follow":false}', "run.line: must be a string"],
   ['{"type":"act","action":{"type":"host/melt","host":"node-1"}}', "unknown type host/melt"],
   ['{"type":"frame"}', "TypeError"],
-])("disconnects a page that sends %s, and keeps the cluster", async (message, problem) => {
+])("disconnects a page that sends %s, and keeps the cluster @medium", async (message, problem) => {
   const page = await Page.open()
   page.socket.send(message)
   expect(await page.closed).toBe(closeCodes.failed)

@@ -12,7 +12,7 @@ function type(laptop: Laptop, run: string, ...lines: readonly string[]): void {
   }
 }
 
-it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell exits", () => {
+it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell exits @medium", () => {
   const laptop = new Laptop()
   const run = laptop.enter("kubectl run debug --rm -it --image=busybox:1.37 -- sh", { shell: "1" })
   laptop.run(5)
@@ -26,7 +26,7 @@ it("run --rm -it opens a shell in a new Pod and deletes the Pod when the shell e
   expect(laptop.exec("kubectl get pods")).toBe("No resources found in default namespace.\n[0]")
 })
 
-it("run -i passes piped input to the Pod and returns its output and exit code", () => {
+it("run -i passes piped input to the Pod and returns its output and exit code @medium", () => {
   const laptop = new Laptop()
   expect(
     laptop.exec(
@@ -43,7 +43,7 @@ it("run -i passes piped input to the Pod and returns its output and exit code", 
   )
 })
 
-it("attach streams new output, forwards input with -i, and leaves the container running", () => {
+it("attach streams new output, forwards input with -i, and leaves the container running @medium", () => {
   const laptop = new Laptop()
   const reads = {
     name: "reads",

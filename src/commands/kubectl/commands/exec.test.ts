@@ -10,7 +10,7 @@ const pod = (name: string, containers: readonly object[], more: object = {}): st
   })
 const box = { name: "box", image: "busybox:1.37", command: ["sleep", "100000"] }
 
-it("runs commands in containers, returns their exit codes, and reports why a command cannot run", () => {
+it("runs commands in containers, returns their exit codes, and reports why a command cannot run @medium", () => {
   const laptop = new Laptop()
   const done = pod("done", [{ name: "main", image: "busybox", command: ["true"] }], { restartPolicy: "Never" })
   laptop.exec(

@@ -18,7 +18,7 @@ const scriptContainer = (name: string, script: string): object => ({
   command: ["sh", "-c", script],
 })
 
-it("prints the logs of Pods and workloads, and reports which Pod or container it chose", () => {
+it("prints the logs of Pods and workloads, and reports which Pod or container it chose @medium", () => {
   const laptop = new Laptop()
   laptop.exec(
     "kubectl apply -f -",
@@ -98,7 +98,7 @@ it("prints the logs of Pods and workloads, and reports which Pod or container it
   `)
 })
 
-it("follows a container until it exits, not across restarts, and Ctrl-C closes the stream", () => {
+it("follows a container until it exits, not across restarts, and Ctrl-C closes the stream @medium", () => {
   const laptop = new Laptop()
   laptop.exec(
     "kubectl apply -f -",
@@ -135,7 +135,7 @@ it("follows a container until it exits, not across restarts, and Ctrl-C closes t
   ).toEqual([])
 })
 
-it("follows several containers at once, until all have ended", () => {
+it("follows several containers at once, until all have ended @medium", () => {
   const laptop = new Laptop()
   for (const name of ["a", "b"])
     laptop.exec(
@@ -163,7 +163,7 @@ it("follows several containers at once, until all have ended", () => {
   )
 })
 
-it("after a machine crash, a new request times out on dial and a followed log ends when the connection is dropped", () => {
+it("after a machine crash, a new request times out on dial and a followed log ends when the connection is dropped @medium", () => {
   const laptop = new Laptop()
   laptop.exec("kubectl apply -f -", 8, pod("count", [scriptContainer("main", "echo started; sleep 1000")]))
   const followed = laptop.enter("kubectl logs -f count")

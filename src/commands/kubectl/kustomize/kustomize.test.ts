@@ -243,7 +243,7 @@ test("create and edit write the kustomization and keep its comments", () => {
   expect(run(files, "build").stdout).toMatch(/replicas: 2[^]*httpd:2.4/)
 })
 
-test("kubectl's commands take -k", () => {
+test("kubectl's commands take -k @medium", () => {
   const session = `
 $ mkdir app; cd app; kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml
 $ kustomize create --resources web.yaml --nameprefix dev-; kubectl kustomize

@@ -195,7 +195,7 @@ test("a JSON patch edits a copy, and one that does not apply is rejected", () =>
   }
 })
 
-test("a JSON patch with exponentially growing copies is rejected early", () => {
+test("a JSON patch with exponentially growing copies is rejected early @medium", () => {
   const doubling = Array.from({ length: 40 }, (_, i) => ({ op: "copy", from: "/data", path: `/data/${i}` }))
   expect(() => applyJsonPatch({ data: { a: "x" } }, doubling)).toThrow("the accumulated size increase of copy")
 })

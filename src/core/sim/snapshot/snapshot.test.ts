@@ -44,7 +44,7 @@ test("continues a random stream", () => {
   expect(copyOf({ stream }).stream.next()).toBe(stream.next())
 })
 
-test("writes data of any depth", () => {
+test("writes data of any depth @medium", () => {
   let list: object = []
   for (let i = 0; i < 50_000; i++) list = [list]
   expect(write(copyOf(list))).toBe(write(list))

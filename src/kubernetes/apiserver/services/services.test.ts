@@ -62,7 +62,7 @@ describe("a Service's address", () => {
     expect(held(world)).toEqual(["10.96.0.1 kubernetes"])
   })
 
-  it("comes with a node port for each of many ports, until the range is full", () => {
+  it("comes with a node port for each of many ports, until the range is full @medium", () => {
     const world = new ApiWorld()
     const ports = (count: number): object => ({
       type: "NodePort",

@@ -17,7 +17,7 @@ const cron = (name: string, spec: object = {}): object => {
   }
 }
 
-it("creates a Job every minute, skips with Forbid, deletes the old Job with Replace, and creates none while suspended", () => {
+it("creates a Job every minute, skips with Forbid, deletes the old Job with Replace, and creates none while suspended @medium", () => {
   const world = new Workloads()
   for (const object of [
     cron("all"),

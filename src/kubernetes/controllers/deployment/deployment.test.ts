@@ -58,7 +58,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("rolls out within maxSurge and maxUnavailable", () => {
+  it("rolls out within maxSurge and maxUnavailable @medium", () => {
     const world = deployed(4)
     expect(Workloads.plain(world.patch(`${deployments}/web`, image("nginx:2")))).toMatchInlineSnapshot(`
       "admin patch deployments web
@@ -185,7 +185,7 @@ describe("a Deployment", () => {
     `)
   })
 
-  it("keeps old ReplicaSets up to revisionHistoryLimit", () => {
+  it("keeps old ReplicaSets up to revisionHistoryLimit @medium", () => {
     const world = deployed(1, { revisionHistoryLimit: 1, strategy: { type: "Recreate" } })
     for (const name of ["nginx:2", "nginx:3", "nginx:4"]) {
       world.patch(`${deployments}/web`, image(name))

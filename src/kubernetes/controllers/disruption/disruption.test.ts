@@ -50,7 +50,7 @@ describe("the disruption controller", () => {
     })
   })
 
-  it("allows one eviction, and the next once a replacement Pod is ready", () => {
+  it("allows one eviction, and the next once a replacement Pod is ready @medium", () => {
     const world = withBudget({ minAvailable: 2 })
     const deletion = /delete|going true/
     expect(evict(world)).toMatch(deletion)

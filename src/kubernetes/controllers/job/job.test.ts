@@ -32,7 +32,7 @@ const conditionsOf = (laptop: Laptop, name: string): readonly string[] =>
   (read<Job>(laptop, `job ${name}`).status?.conditions ?? []).map(({ type, reason }) => `${type} ${reason}`)
 
 describe("a Job", () => {
-  it("runs `parallelism` Pods at once until enough have succeeded, and counts each once", () => {
+  it("runs `parallelism` Pods at once until enough have succeeded, and counts each once @medium", () => {
     const laptop = runJobs([job("work", "sleep 1", { completions: 5, parallelism: 2 })], 40)
     expect(read<Job>(laptop, "job work").status).toMatchObject({
       succeeded: 5,
@@ -51,7 +51,7 @@ describe("a Job", () => {
     ).toEqual([[], [], [], [], []])
   })
 
-  it("retries with back-off, and fails at its backoffLimit or deadline", () => {
+  it("retries with back-off, and fails at its backoffLimit or deadline @medium", () => {
     const laptop = runJobs(
       [job("bad", "exit 1", { backoffLimit: 1 }), job("slow", "sleep 600", { activeDeadlineSeconds: 3 })],
       5,
@@ -63,14 +63,14 @@ describe("a Job", () => {
     expect(laptop.exec("kubectl get pods --no-headers -l job-name=bad").split("\n")).toHaveLength(3)
   })
 
-  it("is deleted with its Pods after ttlSecondsAfterFinished", () => {
+  it("is deleted with its Pods after ttlSecondsAfterFinished @medium", () => {
     const laptop = runJobs([job("brief", "exit 0", { ttlSecondsAfterFinished: 30 }), job("kept", "exit 0")], 12)
     expect(laptop.exec("kubectl get jobs,pods -o name").match(/brief/g)).toHaveLength(2)
     laptop.run(30)
     expect(laptop.exec("kubectl get jobs,pods -o name")).toMatch(/^job.batch\/kept\npod\/kept-\w+\n/)
   })
 
-  it("gives each Pod its index, creates none while suspended, and deletes its Pods when deleted", () => {
+  it("gives each Pod its index, creates none while suspended, and deletes its Pods when deleted @medium", () => {
     const laptop = runJobs(
       [
         job("each", "echo $JOB_COMPLETION_INDEX; sleep 600", {

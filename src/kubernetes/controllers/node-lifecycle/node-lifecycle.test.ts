@@ -11,7 +11,7 @@ function cluster(topology: object = {}): ClusterScript {
 }
 
 describe("a node that stops sending heartbeats", () => {
-  it("becomes Unknown at the controller's first check after 50 s, is tainted immediately, and is untainted when it recovers", () => {
+  it("becomes Unknown at the controller's first check after 50 s, is tainted immediately, and is untainted when it recovers @medium", () => {
     expect(
       cluster().execute(`
         hang node-2
@@ -31,7 +31,7 @@ describe("a node that stops sending heartbeats", () => {
     `)
   })
 
-  it("keeps its Node object after its machine restarts", () => {
+  it("keeps its Node object after its machine restarts @medium", () => {
     expect(
       cluster().execute(`
         crash node-3
@@ -56,7 +56,7 @@ describe("a node that stops sending heartbeats", () => {
     `)
   })
 
-  it("is not considered alive when its Lease is deleted", () => {
+  it("is not considered alive when its Lease is deleted @medium", () => {
     expect(
       cluster().execute(`
         hang node-1
@@ -74,7 +74,7 @@ describe("a node that stops sending heartbeats", () => {
 })
 
 describe("Node objects", () => {
-  it("that are deleted are recreated only when their kubelet restarts", () => {
+  it("that are deleted are recreated only when their kubelet restarts @medium", () => {
     expect(
       cluster().execute(`
         DELETE /api/v1/nodes/node-2
@@ -93,7 +93,7 @@ describe("Node objects", () => {
     `)
   })
 
-  it("without a status get a 60 s grace period from their creation", () => {
+  it("without a status get a 60 s grace period from their creation @medium", () => {
     expect(
       cluster().execute(`
         POST /api/v1/nodes {"apiVersion":"v1","kind":"Node","metadata":{"name":"ghost","labels":{"kubernetes.io/os":"plan9","beta.kubernetes.io/os":"linux"}}}
@@ -124,7 +124,7 @@ describe("Node objects", () => {
 })
 
 describe("a newly elected controller manager", () => {
-  it("restarts the grace period of unresponsive nodes, and re-taints those that are already Unknown", () => {
+  it("restarts the grace period of unresponsive nodes, and re-taints those that are already Unknown @medium", () => {
     expect(
       cluster().execute(`
         hang node-2
@@ -152,7 +152,7 @@ describe("a newly elected controller manager", () => {
 })
 
 describe("a Node that never had a status", () => {
-  it("becomes Unknown at once if its grace period expired before the controller started", () => {
+  it("becomes Unknown at once if its grace period expired before the controller started @medium", () => {
     const script = cluster()
     script.execute(`
       stop kube-controller-manager on control-plane
@@ -178,7 +178,7 @@ describe("a Node that never had a status", () => {
 })
 
 describe("zones", () => {
-  it("in full disruption have one node tainted every 10 s while other zones are healthy", () => {
+  it("in full disruption have one node tainted every 10 s while other zones are healthy @medium", () => {
     expect(
       cluster({ nodes: 9 }).execute(`
         cut node-1
@@ -202,7 +202,7 @@ describe("zones", () => {
     `)
   })
 
-  it("that are small and in partial disruption get no NoExecute taints until enough nodes recover", () => {
+  it("that are small and in partial disruption get no NoExecute taints until enough nodes recover @medium", () => {
     expect(
       cluster({ nodes: 8, zones: 2 }).execute(`
         hang node-1
@@ -230,7 +230,7 @@ describe("zones", () => {
     `)
   })
 
-  it("that are all down have their NoExecute taints removed, and restored once one zone recovers", () => {
+  it("that are all down have their NoExecute taints removed, and restored once one zone recovers @medium", () => {
     expect(
       cluster().execute(`
         hang node-1

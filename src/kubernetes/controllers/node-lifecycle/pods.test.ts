@@ -32,7 +32,7 @@ const pod = (name: string, ready: string): object => ({
 })
 
 describe("the Pods of a node that becomes Unknown", () => {
-  it("are marked as not ready, and become ready again when the kubelet resumes", () => {
+  it("are marked as not ready, and become ready again when the kubelet resumes @medium", () => {
     expect(podOn("node-2").execute("hang node-2\nrun 60s\nresume node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready
@@ -41,7 +41,7 @@ describe("the Pods of a node that becomes Unknown", () => {
     `)
   })
 
-  it("become ready again after a network partition heals, and their eviction is cancelled", () => {
+  it("become ready again after a network partition heals, and their eviction is cancelled @medium", () => {
     expect(podOn("node-2").execute("cut node-2\nrun 60s\nheal node-2\nrun 30s")).toMatchInlineSnapshot(`
       "  83.4  node-controller    update pods/status web: Ready False
         83.4  node-controller    create events NodeNotReady: Node is not ready

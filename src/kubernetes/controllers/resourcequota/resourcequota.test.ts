@@ -55,7 +55,7 @@ describe("a resource quota", () => {
     expect(statusOf(world)).toMatchObject({ used: { pods: "0", "requests.cpu": "0" } })
   })
 
-  it("admits exactly the limit when many Pods are created at once", () => {
+  it("admits exactly the limit when many Pods are created at once @medium", () => {
     const world = limited({ pods: "5" })
     world.create("/apis/apps/v1/namespaces/default/replicasets", {
       apiVersion: "apps/v1",

@@ -140,7 +140,7 @@ describe("a work queue key with a write in flight", () => {
 })
 
 describe("the controllers", () => {
-  it("keep no state for deleted Nodes, whenever and however many are deleted", () => {
+  it("keep no state for deleted Nodes, whenever and however many are deleted @medium", () => {
     const script = new ClusterScript({ nodes: 3 })
     script.execute("run 20s")
     const working = (): ManagerState["working"] =>

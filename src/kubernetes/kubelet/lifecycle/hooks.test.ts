@@ -156,7 +156,7 @@ describe("a postStart hook", () => {
   })
 })
 
-it("a single sync can start a Pod with many containers", () => {
+it("a single sync can start a Pod with many containers @medium", () => {
   const script = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   script.execute("run 12s")
   const containers = Array.from({ length: 40 }, (_, i) => ({

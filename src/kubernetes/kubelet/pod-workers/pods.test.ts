@@ -109,7 +109,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("is removed by the API server without the kubelet if it has already finished", () => {
+  it("is removed by the API server without the kubelet if it has already finished @medium", () => {
     const transcript = node()
     transcript.execute(`${pod("done", { restartPolicy: "Never", containers: [shell("exit 0")] })}\nrun 8s`)
     expect(statusOf(transcript, "done").phase).toBe("Succeeded")
@@ -176,7 +176,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("is restarted with increasing back-off after each exit", () => {
+  it("is restarted with increasing back-off after each exit @medium", () => {
     const transcript = node()
     const first = transcript.execute(`${pod("crash", { containers: [shell("sleep 1; exit 1")] })}\nrun 6s`)
     expect(first).toMatchInlineSnapshot(`
@@ -214,7 +214,7 @@ describe("a Pod on a node", () => {
     expect(statusOf(transcript, "crash").containerStatuses?.[0]?.restartCount).toBeGreaterThanOrEqual(4)
   })
 
-  it("runs init containers in order, and fails if one fails and cannot be restarted", () => {
+  it("runs init containers in order, and fails if one fails and cannot be restarted @medium", () => {
     const transcript = node()
     const init = [shell("sleep 2", "i0"), shell("sleep 1", "i1")]
     expect(
@@ -251,7 +251,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("runs again in a new sandbox after its node restarts, and keeps its restart count", () => {
+  it("runs again in a new sandbox after its node restarts, and keeps its restart count @medium", () => {
     const transcript = node()
     transcript.execute(
       `${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s\nrestart node-1\nrun 30s`,
@@ -264,7 +264,7 @@ describe("a Pod on a node", () => {
     })
   })
 
-  it("keeps running while its kubelet is down, with its status unchanged afterwards", () => {
+  it("keeps running while its kubelet is down, with its status unchanged afterwards @medium", () => {
     const transcript = node()
     transcript.execute(`${pod("web", { containers: [{ name: "web", image: "nginx:1.27" }] })}\nrun 5s`)
     const before = statusOf(transcript, "web")
@@ -286,7 +286,7 @@ describe("a Pod on a node", () => {
 })
 
 describe("an image", () => {
-  it("that does not exist is retried with back-off until the Pod's image is changed", () => {
+  it("that does not exist is retried with back-off until the Pod's image is changed @medium", () => {
     const transcript = node()
     expect(
       transcript.execute(
@@ -375,7 +375,7 @@ describe("a probe", () => {
     })
   })
 
-  it("for readiness runs on every sync while the Pod is not ready, and restarts its period from there", () => {
+  it("for readiness runs on every sync while the Pod is not ready, and restarts its period from there @medium", () => {
     const transcript = node()
     const probe = {
       readinessProbe: { exec: { command: ["cat", "/tmp/ready"] }, periodSeconds: 4, failureThreshold: 2 },
@@ -419,7 +419,7 @@ describe("a probe", () => {
     `)
   })
 
-  it("for liveness kills a failing container, which is then restarted", () => {
+  it("for liveness kills a failing container, which is then restarted @medium", () => {
     const transcript = node()
     const probe = {
       livenessProbe: { exec: { command: ["cat", "/tmp/healthy"] }, initialDelaySeconds: 5, periodSeconds: 5 },

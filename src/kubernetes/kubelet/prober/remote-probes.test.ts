@@ -20,11 +20,11 @@ function probingAnotherHost(): PodTranscript {
   return transcript
 }
 
-it("a probe of another host succeeds while its own container is frozen", () => {
+it("a probe of another host succeeds while its own container is frozen @medium", () => {
   expect(probingAnotherHost().execute("hang web/web on node-1\nrun 20s")).not.toContain("Unhealthy")
 })
 
-it("a probe of another host still times out after its own container has resumed", () => {
+it("a probe of another host still times out after its own container has resumed @medium", () => {
   const transcript = probingAnotherHost()
   transcript.execute("hang other/other on node-2\nrun 3s\nhang web/web on node-1\nrun 1s")
   expect(transcript.execute("resume web/web on node-1\nrun 20s")).toContain("context deadline exceeded")

@@ -2,7 +2,7 @@ import { expect, it } from "vitest"
 import { PodTranscript } from "../../../dev/testing/pod-transcript.ts"
 import { ClusterScript } from "../../../dev/testing/transcript.ts"
 
-it("the timeout of a probe does not count against the container's next instance", () => {
+it("the timeout of a probe does not count against the container's next instance @medium", () => {
   const cluster = new ClusterScript({ nodes: 1, without: ["scheduler"] })
   cluster.execute("run 12s")
   const container = {

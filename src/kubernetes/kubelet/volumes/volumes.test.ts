@@ -88,7 +88,7 @@ describe("a volume", () => {
     expect(logOf(transcript, "needs")).toEqual(["blue"])
   })
 
-  it("that is still unmounted after two minutes gets no Event for the timeout", () => {
+  it("that is still unmounted after two minutes gets no Event for the timeout @medium", () => {
     const transcript = node()
     const spec = {
       volumes: [
@@ -102,7 +102,7 @@ describe("a volume", () => {
     expect(lines).not.toContain("Unable to attach")
   })
 
-  it("of a ConfigMap is updated in the running container at the Pod's next sync, but a subPath mount is not", () => {
+  it("of a ConfigMap is updated in the running container at the Pod's next sync, but a subPath mount is not @medium", () => {
     const transcript = node()
     const mounts = {
       volumeMounts: [

@@ -78,7 +78,7 @@ beforeAll(() => {
   laptop.exec("kubectl expose pod hook --port=80", 50)
 })
 
-test("a group waits, reports changes at its interval, repeats, and resolves", () => {
+test("a group waits, reports changes at its interval, repeats, and resolves @medium", () => {
   expect(amtool("alert add Errors pod=a")).toBe("[0]")
   amtool("alert add Errors pod=b")
   expect(receivedAfter(6, "Errors")).toEqual([])
@@ -150,7 +150,7 @@ test("the API lists groups, and refuses invalid requests", () => {
   expect(api("status -X DELETE")).toContain("method DELETE is not allowed")
 })
 
-test("a reload or a restart keeps silences and sends nothing twice", () => {
+test("a reload or a restart keeps silences and sends nothing twice @medium", () => {
   const id = amtool("silence add Kept -c x")
   amtool("alert add Once pod=a")
   expect(receivedAfter(10, "Once")).toHaveLength(1)

@@ -49,7 +49,7 @@ it.each([
   expect(resultOf("return 1")).toEqual({ type: "returned", value: 1 })
 })
 
-it("stops at the same step in a new and in a reused interpreter", () => {
+it("stops at the same step in a new and in a reused interpreter @medium", () => {
   const body = "for (let i = 0; ; i++) if (i % 5000 === 0) console.log(i)"
   const first = run(body)
   run("return Array(1000).fill(1)")

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest"
 import { Laptop } from "../../../dev/testing/laptop.ts"
 
-it("responds with its Pod name and version, and logs each request", () => {
+it("responds with its Pod name and version, and logs each request @medium", () => {
   const laptop = new Laptop()
   const client = {
     name: "asks",

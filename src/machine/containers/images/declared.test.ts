@@ -10,7 +10,7 @@ const shop = {
   files: { "/app/VERSION": "1.0\n" },
 }
 
-it("runs a declared image, and has no other tag of its repository", () => {
+it("runs a declared image, and has no other tag of its repository @medium", () => {
   const session = `
 $ kubectl run shop --image=example.com/shop:1.0 --overrides='{"spec":{"securityContext":{"runAsNonRoot":true}}}'
 $ kubectl run next --image=example.com/shop:2.0

@@ -103,7 +103,7 @@ it("an unknown third-party image is replaced by a generic stand-in image", () =>
     false,
   ]))
 
-it("the MySQL image exits without a password, and becomes ready with one", () => {
+it("the MySQL image exits without a password, and becomes ready with one @medium", () => {
   expect(runPod(only("mysql:9"), 4)).toMatchObject({
     exit: 1,
     log: expect.arrayContaining([expect.stringContaining("password option is not specified")]) as string[],
@@ -171,7 +171,7 @@ it("agnhost liveness passes its probe for ten seconds, and is then restarted", (
   ).toMatchObject({ restarts: 1 })
 })
 
-it("takes the termination message from its file, or from the end of the log", () => {
+it("takes the termination message from its file, or from the end of the log @medium", () => {
   const message = (script: string, terminationMessagePolicy: string): string | undefined =>
     runPod(only("busybox", { command: ["sh", "-c", script], terminationMessagePolicy }), 4).message
   expect(message("echo because > /dev/termination-log; exit 1", "File")).toBe("because\n")
@@ -180,7 +180,7 @@ it("takes the termination message from its file, or from the end of the log", ()
   expect(message("echo said", "FallbackToLogsOnError")).toBeUndefined()
 })
 
-it("starts in the container's workingDir, and passes flag-only args to the image's server", () => {
+it("starts in the container's workingDir, and passes flag-only args to the image's server @medium", () => {
   expect(
     runPod(only("busybox", { workingDir: "/tmp", command: ["sh", "-c", "pwd; echo a > x; ls /tmp"] }), 4).log,
   ).toEqual(["/tmp", "x"])

@@ -46,7 +46,7 @@ describe("processes in a container", () => {
     expect(Object.fromEntries(ends)).toEqual({ waits: 0, loops: 3, deaf: 137 })
   })
 
-  it("run in the background, and can be waited for and killed", () => {
+  it("run in the background, and can be waited for and killed @medium", () => {
     const laptop = clusterWith([
       pod(
         "jobs",
@@ -77,7 +77,7 @@ describe("processes in a container", () => {
     expect(logs(laptop, "bomb")).toContain("sh: can't fork: Resource temporarily unavailable (more than 200 processes")
   })
 
-  it("exec a server that is the last command of their script, so that it exits on SIGTERM", () => {
+  it("exec a server that is the last command of their script, so that it exits on SIGTERM @medium", () => {
     const laptop = clusterWith([
       pod(
         "web",

@@ -31,7 +31,7 @@ const shell = (name: string, ...command: readonly string[]): object => ({
   volumeMounts,
 })
 
-test("the commands of a minimal image work in simulated time", () => {
+test("the commands of a minimal image work in simulated time @medium", () => {
   const outputOf = runPod(
     [
       shell(
@@ -100,7 +100,7 @@ test("the commands of a minimal image work in simulated time", () => {
     `)
 })
 
-test("the containers of a Pod reach each other as localhost, and follow each other's files", () => {
+test("the containers of a Pod reach each other as localhost, and follow each other's files @medium", () => {
   const outputOf = runPod(
     [
       { name: "web", image: "nginx:1.27" },

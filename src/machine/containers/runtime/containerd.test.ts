@@ -28,7 +28,7 @@ const servers = ({ script }: PodTranscript): number =>
     .filter((actor) => actor?.program === "web-server" && actor.condition !== "ended").length
 
 describe("a node without its container runtime", () => {
-  it("keeps containers running but starts and stops none, is NotReady after 30 s, and catches up when the runtime returns", () => {
+  it("keeps containers running but starts and stops none, is NotReady after 30 s, and catches up when the runtime returns @medium", () => {
     const transcript = node()
     expect(transcript.execute(`stop containerd on node-1\nrun 5s\n${pod("late")}\nDELETE ${path}/web\nrun 40s`))
       .toMatchInlineSnapshot(`
@@ -64,7 +64,7 @@ describe("a node without its container runtime", () => {
     expect(readiness(transcript)).toBe("True: kubelet is posting ready status")
   })
 
-  it("detects, once the runtime returns, that a container exited in the meantime", () => {
+  it("detects, once the runtime returns, that a container exited in the meantime @medium", () => {
     const transcript = node()
     expect(transcript.execute("stop containerd on node-1\nrun 1s\nkill web/web on node-1\nrun 20s")).toBe("")
     expect(transcript.execute("start containerd on node-1\nrun 5s")).toMatchInlineSnapshot(`
@@ -76,7 +76,7 @@ describe("a node without its container runtime", () => {
     `)
   })
 
-  it("waits two minutes for a runtime that hangs", () => {
+  it("waits two minutes for a runtime that hangs @medium", () => {
     const transcript = node()
     expect(transcript.execute(`hang containerd on node-1\nrun 1s\n${pod("late")}\nrun 130s`)).toMatchInlineSnapshot(`
       "  33.05  late is created
@@ -93,7 +93,7 @@ describe("a node without its container runtime", () => {
     `)
   })
 
-  it("cannot start its kubelet until the runtime returns", () => {
+  it("cannot start its kubelet until the runtime returns @medium", () => {
     const transcript = node()
     transcript.execute("stop containerd on node-1\nrun 1s\nkill kubelet on node-1\nrun 35s")
     expect(transcript.script.runs("node-1", "kubelet")).toBe(false)

@@ -50,7 +50,7 @@ test.each([
   ["follow until b\nrun 3s\nfollow", "follow until b\nrun 3s\nfollow until c", []],
   ["follow until b\nrun 3s\nfollow", "follow until b\nrun 4s\nfollow until c", ["b"]],
   ["run 1s\nfollow", "follow until b", ["a"]],
-])("after %j, the attempt %j simulates only %j, and ends as it would alone", (earlier, script, simulated) => {
+])("after %j, the attempt %j simulates only %j, and ends as it would alone @medium", (earlier, script, simulated) => {
   const player = newPlayer()
   play(player, earlier)
   expect(play(player, script)).toEqual({ simulated, result: play(newPlayer(), script).result })
@@ -59,7 +59,7 @@ test.each([
 test.each([
   ["another reading time", { pause: seconds(2) }],
   ["a log", { log: () => undefined }],
-])("an attempt with %s is simulated from the start", (_, options) => {
+])("an attempt with %s is simulated from the start @medium", (_, options) => {
   const player = newPlayer()
   play(player, "follow")
   expect(play(player, "follow", options).simulated).toEqual(names)

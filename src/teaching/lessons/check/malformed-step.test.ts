@@ -39,7 +39,7 @@ test("a lesson goes on after a malformed step, but fails its check @slow", () =>
 test.each([
   ["before", "run 60s\nrewind start"],
   ["after", "rewind start\nrun 60s"],
-])("a check finds a malformed step that runs only %s a rewind", (_, detour) => {
+])("a check finds a malformed step that runs only %s a rewind @medium", (_, detour) => {
   const lesson = readLesson({ ...files, "scenario.yaml": files["scenario.yaml"].replace("at: 0s", "at: 50s") })
   assert(!("problems" in lesson), JSON.stringify(lesson))
   const errorAfter = (actions: string) => {

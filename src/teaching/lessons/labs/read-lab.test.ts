@@ -36,7 +36,7 @@ function take(files: Files): PageOutcome & { readonly log: string } {
   return { ...page, log: lines.join("\n") }
 }
 
-test("assets and downloads are in place for the scripts, and a foreground script prepares the learner's shell", () => {
+test("assets and downloads are in place for the scripts, and a foreground script prepares the learner's shell @medium", () => {
   const assets = { host01: [{ file: "**/*.sh", target: "~/", chmod: "+x" }], host02: [{ file: "b", target: "/srv" }] }
   const files = {
     "assets/bin/a.sh": "echo one\r\n",
@@ -74,7 +74,7 @@ test.each([
   ["nginx", "wget -qO- a &> /dev/null", "runs wget in a container"],
   ["nginx", "sh -c 'wget -qO- a' 2>&1 | grep -q Welcome", "runs wget in a container"],
   ["busybox", "nslookup kubernetes.default > /dev/null", "need the full name"],
-])("a check that hides why it fails in %s is explained: %s", (image, command, reason) => {
+])("a check that hides why it fails in %s is explained: %s @medium", (image, command, reason) => {
   const { verify } = take(
     labWith({
       "background.sh": `k run a --image=${image} -- sleep 1d; k wait pod/a --for=condition=Ready`,
@@ -84,7 +84,7 @@ test.each([
   expect(verify && pitfallsOfRun(verify.after)).toEqual([expect.stringContaining(reason)])
 })
 
-test("a slow set-up is reported with what failed in it", () => {
+test("a slow set-up is reported with what failed in it @medium", () => {
   const { failedSetup } = take(labWith({ "background.sh": "git pull; sleep 310", "solutions/a.sh": "sleep 20" }))
   expect(failedSetup.map(failureOf)).toEqual([{ kind: "gaps", lines: ["bash: git: not simulated"] }])
 })
@@ -94,7 +94,7 @@ test("a server in a second terminal keeps running", () => {
   expect(take(labWith({ "a.md": text })).log).toContain("gitVersion")
 })
 
-test("scripts that never end do not block the lab", () => {
+test("scripts that never end do not block the lab @medium", () => {
   expect(
     take(labWith({ "background.sh": "sleep 1d", "verify.sh": "[ -f a ] || sleep 1d", "a.md": "`touch a`{{exec}}" })),
   ).toMatchObject({
@@ -103,7 +103,7 @@ test("scripts that never end do not block the lab", () => {
   })
 })
 
-test('a verify script of Katacoda must print "done"', () => {
+test('a verify script of Katacoda must print "done" @medium', () => {
   const files = { "verify.sh": "if [ -f a ]; then echo done; fi", "a.md": "`launch.sh && touch a`{{execute}}" }
   expect(take(labWith(files, {}, "kubernetes-cluster:1.18")).verify).toMatchObject({
     before: { exit: 1 },
@@ -165,7 +165,7 @@ test.each([
     k exec a -- sh -c 'nc -z localhost 90 && nc -z localhost 90 && echo open-$((1 + 1))'`,
     "open-2",
   ],
-])("the machine has %s", (_, solution, printed) => {
+])("the machine has %s @medium", (_, solution, printed) => {
   const { log, gaps, failedCommands } = take(labWith({ "solutions/a.sh": solution }))
   expect([...gaps, ...failedCommands]).toEqual([])
   expect(log).toContain(printed)
@@ -242,7 +242,7 @@ test("a stand-in is announced for code without a Run button, whose other lines a
   expect(gaps).toEqual([expect.stringContaining("without Bitnami's versions and values")])
 })
 
-test("the check reports a command that never ends, and takes a stand-in page for no gap", () => {
+test("the check reports a command that never ends, and takes a stand-in page for no gap @medium", () => {
   const page = take({
     "index.json": '{"details": {"steps": [{"text": "a.md"}]}}',
     "a.md": "`curl -s google.com`{{exec}}\n\n`sleep 999`{{exec}}",

@@ -62,19 +62,22 @@ test("cert-manager's stand-in signs with a CA, replaces a lost Secret, renews, a
 test.each([
   ["ingress-nginx", "https://kubernetes.github.io/ingress-nginx", "controller.service.nodePorts.http", "nginx", "418"],
   ["traefik", "https://traefik.github.io/charts", "ports.web.nodePort", "traefik", "200"],
-])("the chart %s routes, and only nginx reads nginx's annotations", (chart, url, portValue, className, status) => {
-  inLab((sh) => {
-    expect(sh(`helm repo add own ${url}`)).toContain("in place of this repository")
-    sh(`helm install ${chart} own/${chart} --set ${portValue}=30080`)
-    sh("k create svc externalname api --external-name httpbin.org")
-    const rewrite = "nginx.ingress.kubernetes.io/rewrite-target=/status/418"
-    const create = `k create ingress api --class ${className} --rule '/get=api:80' --annotation ${rewrite}`
-    expect(sh(`${create} --dry-run=client -o yaml | k apply -f -; sleep 60`)).not.toContain("To install")
-    expect(sh("curl -so /dev/null -w '%{http_code}' node01:30080/get")).toBe(status)
-  })
-})
+])(
+  "the chart %s routes, and only nginx reads nginx's annotations @medium",
+  (chart, url, portValue, className, status) => {
+    inLab((sh) => {
+      expect(sh(`helm repo add own ${url}`)).toContain("in place of this repository")
+      sh(`helm install ${chart} own/${chart} --set ${portValue}=30080`)
+      sh("k create svc externalname api --external-name httpbin.org")
+      const rewrite = "nginx.ingress.kubernetes.io/rewrite-target=/status/418"
+      const create = `k create ingress api --class ${className} --rule '/get=api:80' --annotation ${rewrite}`
+      expect(sh(`${create} --dry-run=client -o yaml | k apply -f -; sleep 60`)).not.toContain("To install")
+      expect(sh("curl -so /dev/null -w '%{http_code}' node01:30080/get")).toBe(status)
+    })
+  },
+)
 
-test("NGINX Gateway Fabric's installation gives an accepted class, and a new chart has a valid HTTPRoute", () => {
+test("NGINX Gateway Fabric's installation gives an accepted class, and a new chart has a valid HTTPRoute @medium", () => {
   inLab((sh) => {
     const repository = "https://github.com/nginx/nginx-gateway-fabric"
     sh(`k kustomize '${repository}/config/crd/gateway-api/standard?ref=v2' | k apply -f -; sleep 5`)
@@ -86,7 +89,7 @@ test("NGINX Gateway Fabric's installation gives an accepted class, and a new cha
   })
 })
 
-test("a saved image has a realistic size, and runs on another machine", () => {
+test("a saved image has a realistic size, and runs on another machine @medium", () => {
   inLab((sh) => {
     sh(String.raw`printf 'FROM alpine\nRUN echo é > /a; touch /b\nRUN rm /b\nCMD cat /a /b' | docker build -t app -`)
     expect(Number(sh("docker save -o app.tar app; stat -c%s app.tar"))).toBeGreaterThan(1_000_000)
@@ -98,7 +101,7 @@ test("a saved image has a realistic size, and runs on another machine", () => {
   })
 })
 
-test("a machine shows its name, interface and ports, and a reset unmounts volumes without the runtime", () => {
+test("a machine shows its name, interface and ports, and a reset unmounts volumes without the runtime @medium", () => {
   inLab((sh) => {
     expect(sh("hostnamectl --static; ip -4 addr show enp1s0")).toMatch(/^controlplane\n[^]*inet 172.30.1.2/)
     expect(sh("ss -ltn").split(/\s+/)).toEqual(

@@ -44,7 +44,7 @@ test.each<[Omit<Panel, "title">, unknown]>([
   expect(show(panel)).toMatchObject(expected as object)
 })
 
-test("a panel's command changes neither the cluster nor its future", () => {
+test("a panel's command changes neither the cluster nor its future @medium", () => {
   const [watched, other] = [booted.fork(), booted.fork()]
   expect(show({ run: "touch left; kubectl create configmap left" }, watched)).toMatchObject({
     rows: [["configmap/left created"]],

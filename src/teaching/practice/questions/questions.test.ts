@@ -35,7 +35,7 @@ describe("the bank", () => {
 
   const seed = Number(process.env["ORRERY_TEST_SEED"] ?? 1)
   test.each(new Picker(seed, "demos").shuffled(questionsWithDemos).slice(0, 3))(
-    "the cluster of $id shows its answer",
+    "the cluster of $id shows its answer @medium",
     expectDemoToShowAnswer,
   )
 })

@@ -131,7 +131,7 @@ describe("a save is requested", () => {
     [{}, 2],
     [{ exam: {} }, 4],
     [{ exam: {}, failed: {} }, 0],
-  ])("on hiding and showing the tab, and in between only for a working exam: %j", async (state, saves) => {
+  ])("on hiding and showing the tab, and in between only for a working exam: %j @medium", async (state, saves) => {
     const page = await loadPage()
     page.show(state)
     for (const hidden of [true, false]) {

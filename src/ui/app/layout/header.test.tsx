@@ -52,7 +52,7 @@ describe("a cluster's header", () => {
     await screen.findByRole("menu", {}, { timeout: 30_000 })
   }
 
-  test("has all the links in a wide sandbox, so the menu has none", async () => {
+  test("has all the links in a wide sandbox, so the menu has none @medium", async () => {
     render(<Header />)
     expect([links(), current(), textsAt("h2.sr-only")]).toEqual([allLinks, ["Sandbox"], ["Sandbox"]])
     expect([screen.getByTestId("lessons").textContent, screen.getByText("/").hidden]).toEqual(["Course", true])
@@ -73,7 +73,7 @@ describe("a cluster's header", () => {
     expect(screen.getByText("/").hidden).toBe(false)
   })
 
-  test("leaves the other links to the menu, which opens a static page in another tab", async () => {
+  test("leaves the other links to the menu, which opens a static page in another tab @medium", async () => {
     const open = vi.spyOn(globalThis, "open").mockReturnValue(null)
     arrangePanes("lesson")
     render(<Header />)

@@ -41,7 +41,7 @@ async function breakCluster() {
   await settle()
 }
 
-test("the reader cannot act until the cluster is broken and its goal is open", async () => {
+test("the reader cannot act until the cluster is broken and its goal is open @medium", async () => {
   press(text.check)
   expect([stage(), orders(), document.querySelector("iframe")?.inert]).toEqual(["breaking", [], true])
   await breakCluster()

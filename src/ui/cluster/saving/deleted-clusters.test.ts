@@ -29,7 +29,7 @@ const clusterOf = (id: string, line: string) =>
     },
   }) as unknown as SavedCluster
 
-test("the tab's next page can bring back a deleted cluster, unless it is very large", async () => {
+test("the tab's next page can bring back a deleted cluster, unless it is very large @medium", async () => {
   const first = await loadPage()
   for (const cluster of [clusterOf("large", "x".repeat(3e6)), clusterOf("small", "ls")]) {
     await first.clusterStore.put(cluster)

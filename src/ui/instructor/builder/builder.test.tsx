@@ -45,7 +45,7 @@ describe("the Cluster tab", () => {
     expect(document.querySelector("[aria-current=step]")?.textContent.endsWith(", done")).toBe(isDone)
   })
 
-  test("lists each manifest's objects or its error, and removes only those of the setup", async () => {
+  test("lists each manifest's objects or its error, and removes only those of the setup @medium", async () => {
     await open("manifests: [a.yaml, bad.yaml]", startOf("b.yaml"))
     expect(cards()).toEqual([
       "a.yaml | Service a",

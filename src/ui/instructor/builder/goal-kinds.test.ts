@@ -11,7 +11,7 @@ import { itemsOf, under } from "./spec.ts"
 
 const goalOf = (draft: DraftFiles): JsonObject => itemsOf(specOf(draft), "goals")[0] ?? {}
 
-it("writes every kind of goal and of fault as a valid scenario, and reads each goal back", () => {
+it("writes every kind of goal and of fault as a valid scenario, and reads each goal back @medium", () => {
   const goals = goalKindNames.reduce(withGoal, start)
   const targets = {
     machines: inspectDraft(start).machines,

@@ -102,7 +102,7 @@ test.each([
   expect(row.work[0]?.notes.join()).toContain(note)
 })
 
-test("leaving a cluster or the log out of the file gains nothing", async () => {
+test("leaving a cluster or the log out of the file gains nothing @medium", async () => {
   const last = courseWith("path: drill.yaml, attempts: 2, counts: last")
   const file = fileOf(last, [one, two])
   const withoutLast = await rowOf(last, { ...file, clusters: file.clusters.slice(0, 1) })

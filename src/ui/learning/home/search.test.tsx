@@ -38,7 +38,7 @@ async function search(query: string, documents: readonly SearchDocument[] | null
 
 describe("the search box", () => {
   // An index that has loaded is kept, so this test comes first.
-  test("says that the index did not load, and tries again on the next key", async () => {
+  test("says that the index did not load, and tries again on the next key @medium", async () => {
     await search("probe", null)
     expect(status()).toBe("Search could not be loaded. Check your connection and try again.")
     vi.mocked(loadDataScript).mockResolvedValue(index)

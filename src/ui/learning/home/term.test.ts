@@ -207,7 +207,7 @@ async function live(
 
 const runs = { seed: 1, numRuns: 8 }
 
-test("while the checks stay the same, the sheet shows exactly what the student saw", async () => {
+test("while the checks stay the same, the sheet shows exactly what the student saw @medium", async () => {
   const property = fc.asyncProperty(terms("reword", "editStart", "reorder"), async (events) => {
     const { row, seen } = await live(events, [])
     expect(row).toMatchObject({ flags: [], notes: [], work: seen.map((score) => ({ ...score, flags: [] })) })

@@ -168,7 +168,7 @@ describe("a step's menu", () => {
       "Runs the solutions of the requirements that are left. Counts as help.",
       false,
     ],
-  ])("explains what doing or skipping %s means", async (_, steps, isGraded, hint, warns) => {
+  ])("explains what doing or skipping %s means @medium", async (_, steps, isGraded, hint, warns) => {
     const syllabus = { weeks: [{ assignments: [{ kind: "drill" }] }] }
     if (isGraded) library.setState({ catalog: { courses: [], drills: [], syllabus } as never })
     await open(lessonOf(...steps))

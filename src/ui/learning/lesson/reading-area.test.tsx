@@ -7,7 +7,7 @@ import { ReadingArea } from "./reading-area.tsx"
 
 setUpComponents()
 
-test("after “Read on”, a step that is still settling does not scroll back", async () => {
+test("after “Read on”, a step that is still settling does not scroll back @medium", async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   setElementSize(390, 300)

@@ -99,7 +99,7 @@ const build = (number: number): Files => ({
   [`assets/part-${number}.js`]: `part ${number}`,
 })
 
-test("a page gets the files of one build across updates, online and offline", async () => {
+test("a page gets the files of one build across updates, online and offline @medium", async () => {
   const browser = new Browser()
   browser.server = build(1)
   expect(await browser.update("1", build(1))).toBe(true)

@@ -140,7 +140,7 @@ describe("a figure", () => {
   const rows = () => [...document.querySelectorAll<SVGElement>("[data-row]")].map(({ dataset }) => dataset["row"])
   const pointCount = () => screen.queryAllByTestId("result-point").length
 
-  test("opens with its finding, a scene and one row, and gets its curves with the second value", async () => {
+  test("opens with its finding, a scene and one row, and gets its curves with the second value @medium", async () => {
     await open()
     expect([text("finding"), text("first-finding"), text("experiment-outcome")]).toEqual([
       "Lost: 10; Cost: 8 with period 1 s",
@@ -159,7 +159,7 @@ describe("a figure", () => {
     expect(text("finding")).toMatch(/^Lost: 10/)
   })
 
-  test("shows all rows, or its text, on request", async () => {
+  test("shows all rows, or its text, on request @medium", async () => {
     await open()
     await press(t("experiment>allRows"))
     expect([rows(), button(t("experiment>allRows"))?.ariaPressed]).toEqual([["image", "pods"], "true"])

@@ -42,7 +42,7 @@ async function open(first: object, afterSearch: Record<string, object> = {}) {
 const titles = () => textsAt("tbody button")
 const click = (name: string) => userEvent.click(screen.getByRole("button", { name }))
 
-test("searches the recent past by itself, and further back on request until the start", async () => {
+test("searches the recent past by itself, and further back on request until the start @medium", async () => {
   const [recent, old] = [request("GET web/new"), request("GET web/old")]
   const { searches } = await open(
     { canSearch: true, since: seconds(100) },

@@ -37,7 +37,7 @@ async function loadPage() {
 }
 type Page = Awaited<ReturnType<typeof loadPage>>
 
-test("each activity has its own text and tabs, and only the sandbox starts with the sample", async () => {
+test("each activity has its own text and tabs, and only the sandbox starts with the sample @medium", async () => {
   let page = await loadPage()
   page.open("lesson/pods")
   expect(page.texts()).toEqual([""])

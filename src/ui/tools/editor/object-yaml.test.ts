@@ -95,7 +95,7 @@ const { json } = fc.letrec<{ json: Json }>((tie) => ({
   ) as fc.Arbitrary<Json>,
 }))
 
-test("any printed value parses back to the same value", async () => {
+test("any printed value parses back to the same value @medium", async () => {
   await fc.assert(
     fc.property(json, (value) => {
       expect(load(yamlText(value), { schema: CORE_SCHEMA })).toEqual(value)

@@ -95,7 +95,7 @@ describe("the text", () => {
     return editor().value
   }
 
-  test("of the page lasts for the tab, until a search hands over another", async () => {
+  test("of the page lasts for the tab, until a search hands over another @medium", async () => {
     await open()
     expect(reopen()).toBe(manifest)
     const pasted = manifest.replace("web", "api")
@@ -104,7 +104,7 @@ describe("the text", () => {
     expect(reopen()).toBe(pasted)
   })
 
-  test("of the window is that of the sandbox's editor", async () => {
+  test("of the window is that of the sandbox's editor @medium", async () => {
     const close = vi.fn()
     editDraft(manifest, draft)
     render(<TestWindow close={close} />)
@@ -243,7 +243,7 @@ describe("the assumptions", () => {
     assumptionOf("port", { symptoms: ["unready"], control: "port", isSuspect: true }),
   ]
 
-  test("begin with the doubtful one, or are those that would cause the reader's symptom", async () => {
+  test("begin with the doubtful one, or are those that would cause the reader's symptom @medium", async () => {
     await open({ assumptions })
     expect([assumed(), textsAt(".path-sentence")]).toEqual([
       ["port", "a", "b", "c"],

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net"
 import { expect, test } from "vitest"
 import { download } from "./download.ts"
 
-test("downloads a text, and says why it could not", async () => {
+test("downloads a text, and says why it could not @medium", async () => {
   const pages: Readonly<Record<string, string>> = { "/pod.yaml": "kind: Pod # é\n", "/large": "x".repeat(10_000_001) }
   const server = createServer(({ url = "" }, response) => response.writeHead(url in pages ? 200 : 404).end(pages[url]))
   await once(server.listen(0, "127.0.0.1"), "listening")

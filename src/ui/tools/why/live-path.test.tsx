@@ -72,7 +72,7 @@ describe("a path", () => {
     expect(textsAt("[data-marked], [data-doubtful]")).toEqual([])
   })
 
-  test("lines up the gates of its tracks, and marks the one that has stopped", async () => {
+  test("lines up the gates of its tracks, and marks the one that has stopped @medium", async () => {
     render(<PathFigure path={{ tracks: [served, stopped] }} />)
     expect(textsAt(".path-names > span")).toEqual(["Name", "Service", "Ready Pods", "Port"])
     expect(attributes(".path-names > span", "data-side")).toEqual(["start", "start", "end", "end"])

@@ -247,7 +247,7 @@ describe("a history", () => {
     return handlers
   }
 
-  test("is read with the keyboard, and Enter rewinds or asks why", async () => {
+  test("is read with the keyboard, and Enter rewinds or asks why @medium", async () => {
     const { onTime, onZoom, onMark, onHover } = show([node, pod], 20)
     const reading = () => screen.getByRole("slider").getAttribute("aria-valuetext")
     await userEvent.keyboard("{Tab}")

@@ -499,7 +499,7 @@ describe("the playhead", () => {
     return () => playback.store.getState()
   }
 
-  test("plays and pauses with one button", async () => {
+  test("plays and pauses with one button @medium", async () => {
     const state = show()
     expect(screen.getByTestId("playhead").textContent).toBe("30 s")
     await userEvent.click(screen.getByRole("button", { name: "Play" }))

@@ -66,7 +66,7 @@ const outline = ({ hops, connections }: RequestPath, connection = connections.le
 const lastHop = ({ hops }: RequestPath): RequestPath["hops"][number] | undefined => hops.at(-1)
 
 describe("the path of a request", () => {
-  it("leads through DNS and a Service to another node and back, by the node's real rules and routes", () => {
+  it("leads through DNS and a Service to another node and back, by the node's real rules and routes @medium", () => {
     const { laptop, trace } = webCluster()
     const path = trace(fromClient("web"))
     expect(path).toMatchObject({ title: "GET web/", client: "client", outcome: "succeeded", result: "200" })
@@ -97,7 +97,7 @@ describe("the path of a request", () => {
     expect(lastHop(path)?.after.destination).toBe(path.hops.find(({ kind }) => kind === "send")?.before.source)
   })
 
-  it("stops at the hop that failed", () => {
+  it("stops at the hop that failed @medium", () => {
     const { laptop, trace } = webCluster()
     const failure = (url: string): unknown => lastHop(trace(fromClient(url)))
     expect(failure("10.244.1.200")).toMatchObject({ kind: "unreachable", failed: true })
@@ -112,7 +112,7 @@ describe("the path of a request", () => {
     expect(failure("10.244.2.2")).toMatchObject({ kind: "hostDown", place: { host: "node-2" } })
   })
 
-  it("lists each search domain of a name that does not exist", () => {
+  it("lists each search domain of a name that does not exist @medium", () => {
     const path = webCluster().trace(fromClient("nowhere"))
     expect(path).toMatchObject({ outcome: "failed", result: "NXDOMAIN" })
     expect(path.connections.map(({ title }) => title)).toEqual(
@@ -120,7 +120,7 @@ describe("the path of a request", () => {
     )
   })
 
-  it("names the NetworkPolicy that drops or allows it", () => {
+  it("names the NetworkPolicy that drops or allows it @medium", () => {
     const { laptop, trace } = webCluster()
     const apply = (name: string, rules: string): string =>
       laptop.exec(
@@ -143,7 +143,7 @@ describe("the path of a request", () => {
     ])
   })
 
-  it("follows an Ingress controller to its backend", () => {
+  it("follows an Ingress controller to its backend @medium", () => {
     const { laptop, trace } = webCluster()
     laptop.exec("kubectl apply -f -", 60, ingress)
     const path = trace("curl -s -H 'Host: shop.example' node-1")
@@ -156,7 +156,7 @@ describe("the path of a request", () => {
     expect(outline(trace("curl -s node-1"))).toContain("proxyNoRule@node-1 respond@node-1")
   })
 
-  it("follows a cloud load balancer and a Gateway's route", () => {
+  it("follows a cloud load balancer and a Gateway's route @medium", () => {
     const { laptop, trace } = webCluster()
     laptop.exec("kubectl apply -f /opt/addons/gateway.yaml", 30)
     laptop.exec("kubectl apply -f -", 60, gateway)
@@ -171,7 +171,7 @@ describe("the path of a request", () => {
     expect(outline(path)).toContain("socket@node-2")
   })
 
-  it("is recorded for a sample of the users' requests, also on open connections", () => {
+  it("is recorded for a sample of the users' requests, also on open connections @medium", () => {
     const { laptop, capture } = webCluster()
     const users = laptop.world.kernels[0]?.hosts
       .flatMap(({ actors }) => actors)
@@ -193,7 +193,7 @@ describe("the path of a request", () => {
     expect(outline(paths[5] as RequestPath)).toMatch(/^sendReused@users link@node-1 link@node-2 .* receive@users$/)
   })
 
-  it("ends a routing loop", () => {
+  it("ends a routing loop @medium", () => {
     const { laptop, trace } = webCluster()
     for (const [host, other] of [
       ["node-1", "node-2"],
@@ -223,7 +223,7 @@ describe("the path of a request", () => {
     expect(capture.commands.at(-1)).toBeUndefined()
   })
 
-  it("does not change the history", () => {
+  it("does not change the history @medium", () => {
     const [captured, plain] = [true, false].map((isCaptured) => {
       const { laptop, trace } = webCluster(isCaptured)
       for (const line of [fromClient("web"), "curl -s node-1:30080"]) trace(line)

@@ -147,7 +147,7 @@ test("an incident shows only what was looked at until it ends, and then tells it
   expect(cluster.page.last("refused")).toMatchObject({ why: { say: "branch/answer" } })
 })
 
-test("healthy system Pods that a command has listed are folded away", async () => {
+test("healthy system Pods that a command has listed are folded away @medium", async () => {
   const cluster = await openCluster({ nodes: 1 })
   await cluster.after({ type: "knowledge", level: "Commands", run: null }, 0)
   await cluster.run("kubectl run broken -n kube-system --image=nginx:typo")

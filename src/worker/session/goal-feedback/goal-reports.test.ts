@@ -195,14 +195,14 @@ test("before an attempt, the finding is shown only where nothing is at stake", a
     expect((await ask({}, { run })).text).not.toContain("blue")
 })
 
-test("a step of the solution that was left out is named", async () => {
+test("a step of the solution that was left out is named @medium", async () => {
   const { ask, enter } = lessonWith("exists('ConfigMap', 'a') && exists('Namespace', 'b')")
   enter(create("blue"))
   const { comparison } = await ask({ given: [], task: taskWith(`${create("blue")}\nkubectl create namespace b`) })
   expect(comparison?.correction?.map(({ say }) => say)).toEqual(["solution/expected"])
 })
 
-test("a refused change, and then a manifest that was only saved, are the first causes", async () => {
+test("a refused change, and then a manifest that was only saved, are the first causes @medium", async () => {
   const { ask, enter } = lessonWith(hasColor)
   enter(`${create("blue")} -n b`)
   const refused = await ask()
@@ -227,7 +227,7 @@ test.each([
   [8, "checking"],
   [60, "settled"],
 ])(
-  "a Pod that will fail after %i s is judged only if waiting 20 s would change nothing: %s",
+  "a Pod that will fail after %i s is judged only if waiting 20 s would change nothing: %s @medium",
   async (duration, stage) => {
     const { ask, enter, cluster } = lessonWith("pod('a').phase == 'Succeeded'")
     enter(`kubectl run a --image=busybox:1.37 --restart=Never -- sh -c 'sleep ${duration}; false'`, 6)
@@ -237,7 +237,7 @@ test.each([
   },
 )
 
-test("a changed file is judged by a forecast's test, which is newer than the goal's own", async () => {
+test("a changed file is judged by a forecast's test, which is newer than the goal's own @medium", async () => {
   const steps = [
     { run: "cat answer", say: "No answer." },
     { expect: "output.trim() == '42'", within: "0s", say: "Wrong answer." },
@@ -251,7 +251,7 @@ test("a changed file is judged by a forecast's test, which is newer than the goa
 test.each([
   ["git init --reports", ["review/failed"]],
   ["git status --reports", []],
-])("before an attempt, the error of `%s` is quoted only if it resembles the solution", async (line, causes) => {
+])("before an attempt, the error of `%s` is quoted only if it resembles the solution @medium", async (line, causes) => {
   const { ask, enter } = lessonWith(hasColor)
   enter(line)
   const question = { given: [], task: taskWith("git init reports") }
@@ -266,7 +266,7 @@ test("a command that only reads is no version of the solution", () => {
   expect(resembles("ls", "git init reports")).toBe(false)
 })
 
-test("a failed test has a trial and a path, unless the policy hides them", async () => {
+test("a failed test has a trial and a path, unless the policy hides them @medium", async () => {
   const steps = [
     { run: "kubectl run spare --image=nginx:1.27", wait: "2s" },
     { expect: "reaches('web', 'http://site')", within: "3s", say: "No answer." },
@@ -286,7 +286,7 @@ test("a failed test has a trial and a path, unless the policy hides them", async
   expect(failedTestCopy(cluster.kernel, "other")).toBeUndefined()
 })
 
-test("a submitted task is compared with its solution only on request", async () => {
+test("a submitted task is compared with its solution only on request @medium", async () => {
   const checks = [{ text: "It has the colour.", expect: hasColor }]
   const tasks = [{ name: "map", title: "Map", text: "Create the ConfigMap.", checks, solution: [create("blue")] }]
   const { ask, enter, cluster } = playing({ minutes: 10, practice: true, tasks })

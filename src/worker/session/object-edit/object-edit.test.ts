@@ -69,7 +69,7 @@ test("opens an empty mapping so that fields can be added under it", () => {
   expect(apply(`${before}          limits: {cpu: 1}\n`, [before])).toContain("patched\n")
 })
 
-test("removes a field, keeps what others changed meanwhile, and can undo an applied change", () => {
+test("removes a field, keeps what others changed meanwhile, and can undo an applied change @medium", () => {
   const before = show()
   const edited = before.replace(/ +ports:\n.*\n/, "")
   laptop.exec("kubectl scale deployment web --replicas=2; kubectl set image deployment/web nginx=nginx:1.28")

@@ -101,7 +101,7 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text).toBe("root@node-1:~# done\nroot@node-1:~# ")
   })
 
-  test("a shell in a container starts a branch with its first write, and the change lasts", async () => {
+  test("a shell in a container starts a branch with its first write, and the change lasts @medium", async () => {
     const { run } = await type("kubectl exec -it deployment/web -- sh")
     expect((await send({ type: "type", run, text: "tool=touch; ls /tmp\n" })).branch).toBe(1)
     expect((await send({ type: "type", run, text: "$tool /tmp/mine; exit\n" })).branch).toBe(2)
@@ -116,7 +116,7 @@ describe("in the sandbox", () => {
     ["kubectl delete deployment web", 'deployment.apps "web" deleted from default namespace\n'],
     ["echo before; tool=kubectl; $tool label node node-1 a=b", "before\nnode/node-1 labeled\n"],
     ["echo one; sleep 0.5; kubectl get pods -o yaml > pods.yaml; echo two", "one\ntwo\n"],
-  ])("%s starts a branch, and prints its output once", async (line, text) => {
+  ])("%s starts a branch, and prints its output once @medium", async (line, text) => {
     const { run, branch } = await type(line)
     await play(2)
     expect(branch).toBe(2)
@@ -147,7 +147,7 @@ describe("in the sandbox", () => {
     expect(resultOf(run).text).toBe("root@node-1:~# node-1\nroot@node-1:~# ")
   })
 
-  test.for([75, 100])("at %i s, a line for a command that has just ended goes back to the page", async (at) => {
+  test.for([75, 100])("at %i s, a line for a command that has just ended goes back to the page @medium", async (at) => {
     await goTo(at)
     const { run } = await type("true")
     const before = await page.record()
@@ -156,14 +156,14 @@ describe("in the sandbox", () => {
     expect((await page.record()).recording["inputs"]).toEqual(before.recording["inputs"])
   })
 
-  test("the present's shell is not changed", async () => {
+  test("the present's shell is not changed @medium", async () => {
     await type("cd notes")
     await goTo(100)
     const { run } = await type("pwd")
     expect(resultOf(run)).toMatchObject({ text: "/home/learner\n", copiedAt: undefined })
   })
 
-  test("an edit starts a branch only when it is saved", async () => {
+  test("an edit starts a branch only when it is saved @medium", async () => {
     const { run, branch } = await type("vi a.txt")
     expect(branch).toBe(1)
     expect((await send({ type: "edited", run, text: "mine\n" })).branch).toBe(2)

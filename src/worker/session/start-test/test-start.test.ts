@@ -61,7 +61,7 @@ describe("faults of the text", () => {
     ["ingress-port.yaml", "fault | service | port: {number: 80}"],
     ["probe-builtin.yaml", 'fault | ready | command: [exit, "0"]'],
     ["job.yaml", "fault | running | - name: import"],
-  ])("finds the one in %s", (name, finding) => expect(found(input(name))).toEqual([finding]))
+  ])("finds the one in %s @medium", (name, finding) => expect(found(input(name))).toEqual([finding]))
 
   it("shows no Pods behind the Service of a refused Deployment", () => {
     const { tracks } = run(file(deployment("imagePullpolicy: Always"), service()))
@@ -70,7 +70,7 @@ describe("faults of the text", () => {
     expect(sentencesText(gates[1]!)).toContain("The API server refuses Deployment web.")
   })
 
-  it("goes on past a wrong selector, a misspelt field and a removed API version", () => {
+  it("goes on past a wrong selector, a misspelt field and a removed API version @medium", () => {
     const old = deployment("imagePullpolicy: Always").replace("apps/v1", "extensions/v1beta1")
     expect(found(file(old, service("wbe", 8080)))).toEqual([
       "fault | created | imagePullpolicy: Always",
@@ -80,7 +80,7 @@ describe("faults of the text", () => {
     ])
   })
 
-  it("names each syntax error and each misplaced field on its own line", () => {
+  it("names each syntax error and each misplaced field on its own line @medium", () => {
     const misplaced = deployment("", "replicas: 2").replace("  name: web\n", "  name: web\n  strategy: {}\n")
     expect(found(file(service().replace("port: 80", "port:80"), misplaced))).toEqual([
       "fault | service | - port:80",
@@ -89,7 +89,7 @@ describe("faults of the text", () => {
     ])
   })
 
-  it("goes on past an Ingress of a removed version", () => {
+  it("goes on past an Ingress of a removed version @medium", () => {
     const rule = "{host: a.example, http: {paths: [{backend: {serviceName: web, servicePort: 81}}]}}"
     const ingress = `apiVersion: extensions/v1beta1\nkind: Ingress\nmetadata: {name: web}\nspec:\n  rules: [${rule}]`
     expect(found(file(deployment(), service(), ingress))).toEqual([
@@ -98,30 +98,30 @@ describe("faults of the text", () => {
     ])
   })
 
-  it("says that m is no unit of memory", () => {
+  it("says that m is no unit of memory @medium", () => {
     const { findings } = run(deployment("resources: {limits: {memory: 512m}}"))
     expect(sentencesText(focusOf(findings[0]!.track)!)).toContain("Write 512Mi")
   })
 
-  it("runs a ReplicationController", () => {
+  it("runs a ReplicationController @medium", () => {
     const controller = deployment("", "", "ngnix")
       .replace("apps/v1\nkind: Deployment", "v1\nkind: ReplicationController")
       .replace("matchLabels: {app: web}", "app: web")
     expect(found(controller)).toEqual(["fault | image | image: ngnix"])
   })
 
-  it("does not supply a Secret whose name is a typo away from the text's own", () => {
+  it("does not supply a Secret whose name is a typo away from the text's own @medium", () => {
     expect(found(file(secret("api-key"), deployment(token("api-keys"))))).toEqual([
       `fault | environment | ${token("api-keys")}`,
     ])
   })
 
-  it("finds the request that an autoscaler lacks", () => {
+  it("finds the request that an autoscaler lacks @medium", () => {
     const autoscaler = `apiVersion: autoscaling/v1\nkind: HorizontalPodAutoscaler\nmetadata: {name: web}\nspec: {maxReplicas: 3, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}}`
     expect(found(file(deployment(), autoscaler))).toEqual(["fault | metrics | - name: web"])
   })
 
-  it("gives commands that work on the reader's cluster, whose Pods have other names", () => {
+  it("gives commands that work on the reader's cluster, whose Pods have other names @medium", () => {
     const gate = focusOf(run(deployment('command: [sh, -c, "exit 3"]')).findings[0]!.track)!
     expect(gate.evidence?.command).toBe("kubectl logs -l app=web")
     expect(sentencesText(gate)).toContain("web-… exited with code 3")
@@ -153,7 +153,7 @@ describe("what the reader's cluster has", () => {
     [`image/${own}`, "image", deployment("", "", own)],
     ["pods/web", "pods", service()],
     ["Gateway/infra/edge", "route", route],
-  ])("supplies %s, and without it stops at %s", (id, gate, text) => {
+  ])("supplies %s, and without it stops at %s @medium", (id, gate, text) => {
     expect(run(text)).toMatchObject({
       findings: [],
       assumptions: expect.arrayContaining([expect.objectContaining({ id })]),
@@ -177,7 +177,7 @@ describe("what the reader's cluster has", () => {
     ["a generated name", deployment().replace("name: web", "generateName: web-")],
   ])("finds no fault in a text with %s", (_, text) => expect(found(text)).toEqual([]))
 
-  it("never shows a stand-in as healthy, and lets the reader say how it behaves", () => {
+  it("never shows a stand-in as healthy, and lets the reader say how it behaves @medium", () => {
     const text = file(deployment("ports: [{containerPort: 80}]", "", own), service())
     const states = run(text).tracks.flatMap(({ gates }) =>
       gates.filter(({ state }) => state === "assumed").map(({ name }) => name),
@@ -219,7 +219,7 @@ describe("what the reader's cluster has", () => {
       "Did you mean nginx?",
       ingressWith("{ingressClassName: ngnix, defaultBackend: {service: {name: a, port: {number: 80}}}}"),
     ],
-  ])("has a doubt that says: %s", (words, text) => {
+  ])("has a doubt that says: %s @medium", (words, text) => {
     expect(rankedFor(undefined, run(text).assumptions)[0]).toMatchObject({
       isSuspect: true,
       text: expect.stringContaining(words),
@@ -256,7 +256,7 @@ describe("what people paste", () => {
     expect(assumptions.at(-1)?.text).toContain(words)
   })
 
-  it("keeps a Secret's value out of the report, although a container prints it", () => {
+  it("keeps a Secret's value out of the report, although a container prints it @medium", () => {
     const report = run(
       file(secret("keys"), deployment(`${token("keys")}\n        command: [sh, -c, "echo error $A; exit 1"]`)),
     )

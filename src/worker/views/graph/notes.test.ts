@@ -5,7 +5,7 @@ import { withMovedTags } from "./desired-state.ts"
 
 const cards = { ...everything, parts: ["graph", "pod"] } as const
 
-test("an endpoint says that it has no open port, and the Pod view lists the ports that are open", async () => {
+test("an endpoint says that it has no open port, and the Pod view lists the ports that are open @medium", async () => {
   const { run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
   const pods = ["web --image=nginx:1.27", "idle --image=busybox:1.37 --command -- sleep 9999"]
   const line = pods.map((pod) => `kubectl run --expose --port=8080 ${pod}`).join("; ")
@@ -20,7 +20,7 @@ test("an endpoint says that it has no open port, and the Pod view lists the port
   expect(diagram.pod?.containers).toMatchObject([{ command: "sleep 9999", listening: [] }])
 })
 
-test("a hidden name takes its workload, Pods and Service out of the graph, and leaves a longer name", async () => {
+test("a hidden name takes its workload, Pods and Service out of the graph, and leaves a longer name @medium", async () => {
   const { run, look, diagram } = await openCluster({ nodes: 1 }, cards)
   const create = (name: string) =>
     `kubectl create deployment ${name} --image=nginx:1.27; kubectl expose deployment ${name} --port=80`
@@ -47,7 +47,7 @@ test.each([
   expect(withMovedTags([pod], { all }, [{ name: "shop:1.0", fullName, digest }])[0]?.detail).toEqual(detail)
 })
 
-test("only the Pods of the latest change are the latest", async () => {
+test("only the Pods of the latest change are the latest @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl create deployment web --image=nginx:1.27", 20)
   await run("kubectl scale deployment web --replicas=2", 14)

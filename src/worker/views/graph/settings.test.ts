@@ -6,7 +6,7 @@ import { placementRule } from "./placement-rule.ts"
 
 const cards = { ...everything, parts: ["graph", "pod"] } as const
 
-test("a Helm release shows its latest revision, its values and what is missing", async () => {
+test("a Helm release shows its latest revision, its values and what is missing @medium", async () => {
   const { page, run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; helm repo add demo https://charts.orrery.example; helm install shop demo/nginx", 20)
   expect(object("releases/default/shop")).toMatchObject({ detail: { say: "defaultValues" }, drift: [] })
@@ -41,7 +41,7 @@ test("a local volume names its node only while causes are shown", async () => {
   expect(JSON.stringify(object("persistentvolumes/data"))).not.toContain("node-1")
 })
 
-test("a CronJob names the settings that are not defaults", async () => {
+test("a CronJob names the settings that are not defaults @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl create cronjob report --image=busybox:1.37 --schedule='0 2 * * *'", 12)
   expect(object("cronjobs/default/report")?.detail).toBeUndefined()
@@ -49,13 +49,13 @@ test("a CronJob names the settings that are not defaults", async () => {
   expect(object("cronjobs/default/report")?.detail).toBe("concurrencyPolicy: Forbid")
 })
 
-test("a Pod whose container has restarted is not one that its controller is starting", async () => {
+test("a Pod whose container has restarted is not one that its controller is starting @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl create deployment loop --image=busybox:1.37 -- sleep 1", 18)
   expect(object("deployments/default/loop")?.slots?.map(({ isNew }) => isNew)).toEqual([undefined])
 })
 
-test("the Pod view skips hidden names, and follows a rollout to its new Pod", async () => {
+test("the Pod view skips hidden names, and follows a rollout to its new Pod @medium", async () => {
   const { run, look, diagram } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; for name in api web; do kubectl create deployment $name --image=nginx:1.27; done", 25)
   await run("kubectl set image deployment/web nginx=nginx:missing", 5)
@@ -87,7 +87,7 @@ test.each([
   expect(placementRule({ spec } as never)).toEqual(about && expect.objectContaining({ about }))
 })
 
-test("a Service shows its local traffic policy and the clients that it admits", async () => {
+test("a Service shows its local traffic policy and the clients that it admits @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl create service loadbalancer shop --tcp=80", 10)
   expect(object("services/default/shop")?.hasLocalPolicy).toBe(false)

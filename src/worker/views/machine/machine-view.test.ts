@@ -93,7 +93,7 @@ test("the kubelet keeps its settings until it restarts, and then fails on a runt
   expect(look("node-1/kubelet")).toMatchObject({ condition: "ended", calls: [{ to: "node-1/crio", isWorking: false }] })
 })
 
-test("a snapshot keeps the keys that etcd's data directory has since lost", () => {
+test("a snapshot keeps the keys that etcd's data directory has since lost @medium", () => {
   const { on, look } = open()
   const tls = "cd /etc/kubernetes/pki/etcd; etcdctl --cacert ca.crt --cert server.crt --key server.key"
   on(undefined, "kubectl create secret generic old --from-literal=a=b", 1)
@@ -134,7 +134,7 @@ test("a kubelet behind a load balancer calls HAProxy @slow", () => {
   expect(look("node-1/kubelet").calls).toContainEqual({ to: "load-balancer/haproxy", isWorking: true })
 })
 
-test("a node's Pods keep running without its kubelet, with their Secrets and host paths", () => {
+test("a node's Pods keep running without its kubelet, with their Secrets and host paths @medium", () => {
   const { on, partsOf } = open()
   const pod = (name: string, volume: string) =>
     `echo '{apiVersion: v1, kind: Pod, metadata: {name: ${name}}, spec: {hostPID: true, volumes: [{name: v, ${volume}}], containers: [{name: c, image: "nginx:1.27", volumeMounts: [{name: v, mountPath: /v}]}]}}' | yq -P | kubectl apply -f -`
@@ -154,7 +154,7 @@ test("a node's Pods keep running without its kubelet, with their Secrets and hos
   ])
 })
 
-test("a Secret is flagged once the API server lacks its key", () => {
+test("a Secret is flagged once the API server lacks its key @medium", () => {
   const { on, look } = open()
   const file = "/etc/kubernetes/pki/enc.yaml"
   const useKey = (name: string) =>

@@ -8,7 +8,7 @@ const podWith = (container: string, volumes = ""): string => `---
 { apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { volumes: [${volumes}],
   containers: [{ name: web, image: "busybox:1.37", command: [sleep, "9999"], ${container} }] } }`
 
-test("after a ConfigMap changes, only a mounted volume catches up", async () => {
+test("after a ConfigMap changes, only a mounted volume catches up @medium", async () => {
   const { run, look, object } = await openCluster({ nodes: 1 }, cards)
   const manifest = podWith(
     `env: [{ name: BANNER, valueFrom: { configMapKeyRef: { name: shop, key: banner } } }],
@@ -32,7 +32,7 @@ test("after a ConfigMap changes, only a mounted volume catches up", async () => 
   expect(values()).toHaveLength(2)
 })
 
-test("a Secret's value is never sent, even when a ConfigMap takes over its name", async () => {
+test("a Secret's value is never sent, even when a ConfigMap takes over its name @medium", async () => {
   const { run, object, diagram } = await openCluster({ nodes: 1 }, cards)
   const manifest = podWith(
     "envFrom: [{ configMapRef: { name: db } }, { secretRef: { name: db } }], volumeMounts: [{ name: v, mountPath: /db }]",
@@ -50,7 +50,7 @@ test("a Secret's value is never sent, even when a ConfigMap takes over its name"
   expect(JSON.stringify(diagram)).not.toContain("hunter2")
 })
 
-test("a card lists a few files of each volume and of the writable layer, unless the run hides the machines", async () => {
+test("a card lists a few files of each volume and of the writable layer, unless the run hides the machines @medium", async () => {
   const { run, look, page, object } = await openCluster({ nodes: 1 }, cards)
   const manifest = podWith("volumeMounts: [{ name: data, mountPath: /data }]", "{ name: data, emptyDir: {} }")
   await run("sleep 8; kubectl apply -f -", 20, manifest)

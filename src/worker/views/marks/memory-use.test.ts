@@ -7,7 +7,7 @@ const manifest = `{ apiVersion: v1, kind: Pod, metadata: { name: batch }, spec: 
   { name: batch, image: vish/stress, args: [-mem-total, 2Gi, -mem-alloc-size, 8Mi, -mem-alloc-sleep, 1s],
     resources: { limits: { memory: 400Mi } } }] } }`
 
-test("a Pod shows the container that is nearest to its limit, and its node grows with it", async () => {
+test("a Pod shows the container that is nearest to its limit, and its node grows with it @medium", async () => {
   const { page, run, look, object, diagram } = await openCluster({ nodes: 1 }, cards)
   const used = () => [
     object("pods/default/batch")?.memory?.used ?? 0,

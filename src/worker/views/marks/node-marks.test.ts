@@ -6,7 +6,7 @@ const manifest = `---
 { apiVersion: v1, kind: Pod, metadata: { name: big }, spec: {
   containers: [{ name: c, image: nginx, resources: { requests: { cpu: 64 } } }] } }`
 
-test("each node has the scheduler's reason against a waiting Pod, unless the run hides it", async () => {
+test("each node has the scheduler's reason against a waiting Pod, unless the run hides it @medium", async () => {
   const { run, look, page, diagram } = await openCluster({ nodes: 3 }, cards)
   const reasons = (): readonly unknown[] =>
     ["node-1", "node-2", "node-3"].map((name) => diagram.graph?.nodeMarks?.[name]?.rejections?.[0]?.reasons[0]?.say)
@@ -21,7 +21,7 @@ test("each node has the scheduler's reason against a waiting Pod, unless the run
   expect(diagram.graph?.nodeMarks).toEqual({})
 })
 
-test("a node's heartbeat is late while its kubelet is stopped", async () => {
+test("a node's heartbeat is late while its kubelet is stopped @medium", async () => {
   const { run, diagram } = await openCluster({ nodes: 2 }, cards)
   await run("sleep 12; ssh node-2 sudo systemctl stop kubelet", 30)
   expect(diagram.graph?.nodeMarks).toEqual({ "node-2": { isHeartbeatLate: true } })

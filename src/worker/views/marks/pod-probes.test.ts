@@ -6,7 +6,7 @@ const manifest = `---
 { apiVersion: v1, kind: Pod, metadata: { name: web }, spec: { containers: [{ name: web, image: "nginx:1.27",
   readinessProbe: { httpGet: { path: /, port: 80 }, periodSeconds: 5 }, livenessProbe: { tcpSocket: { port: 80 } } }] } }`
 
-test("failed probes count up to their threshold, and passing ones show only on request", async () => {
+test("failed probes count up to their threshold, and passing ones show only on request @medium", async () => {
   const cards = { ...everything, parts: ["graph"], marks: { probes: "faults" } } as const
   const { run, look, page, object, diagram } = await openCluster({ nodes: 1 }, cards)
   await run("sleep 8; kubectl apply -f -", 30, manifest)

@@ -16,7 +16,7 @@ async function wait({ page, look }: DrawnCluster, duration: number): Promise<voi
   await look()
 }
 
-test("a Pod goes through the stages of starting and stopping, and the API alone shows only its grace period", async () => {
+test("a Pod goes through the stages of starting and stopping, and the API alone shows only its grace period @medium", async () => {
   const cluster = await openCluster({ nodes: 1 }, cards)
   const { run, look, page, object } = cluster
   await wait(cluster, 15)
@@ -46,7 +46,7 @@ test("a Pod goes through the stages of starting and stopping, and the API alone 
   expect(object(key)?.progress).toMatchObject({ stage: "grace", graceSeconds: 20 })
 })
 
-test("a Pod that fails to start, or that was ready before, is not starting", async () => {
+test("a Pod that fails to start, or that was ready before, is not starting @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cards)
   const apply = "sleep 8; kubectl run typo --image=nginx:nope; kubectl apply -f -; sleep 15"
   await run(

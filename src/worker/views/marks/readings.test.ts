@@ -15,7 +15,7 @@ const pod = (name: string, spec: string, container: string): string =>
   `{ apiVersion: v1, kind: Pod, metadata: { name: ${name} }, spec: { ${spec}
     containers: [{ name: c, image: "busybox:1.37", command: [sleep, "9999"], ${container} }] } }`
 
-test("a Pod lists the resolver, the privileges and the token that its containers really have", async () => {
+test("a Pod lists the resolver, the privileges and the token that its containers really have @medium", async () => {
   const { page, run, look, object } = await openCluster({ nodes: 1 }, cardsWith(...readingFacts))
   const restricted = `securityContext: { runAsUser: 7, capabilities: { drop: [ALL] }, readOnlyRootFilesystem: true,
       seccompProfile: { type: RuntimeDefault } }`
@@ -32,14 +32,14 @@ test("a Pod lists the resolver, the privileges and the token that its containers
   expect(valuesIn("plain")).toBe("")
 })
 
-test("a node lists its routes to Pods", async () => {
+test("a node lists its routes to Pods @medium", async () => {
   const { run, diagram } = await openCluster({ nodes: 2 }, cardsWith("routes"))
   await run("true", 20)
   const routes = valuesOf(diagram.graph?.nodeMarks?.["node-1"]?.readings)
   expect(routes).toEqual(["via control-plane", "ownPods", "via node-2"])
 })
 
-test("a workload lists the managers of its replicas and its template", async () => {
+test("a workload lists the managers of its replicas and its template @medium", async () => {
   const { run, object } = await openCluster({ nodes: 1 }, cardsWith("managers"))
   await run("sleep 8; kubectl create deployment web --image=nginx:1.27 --field-manager=pipeline", 15)
   await run(`kubectl patch deployment web --field-manager=on-call -p '{"spec": {"replicas": 2}}'`, 5)

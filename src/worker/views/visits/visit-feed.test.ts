@@ -66,7 +66,7 @@ function watched(options: Partial<VisitOptions> = {}) {
 }
 
 describe("the users' requests", () => {
-  test("are counted as the traffic counts them, and each has its real Pod and outcome", () => {
+  test("are counted as the traffic counts them, and each has its real Pod and outcome @medium", () => {
     const { cluster, send, watch, journeys, pods } = watched()
     const [lost, kept] = pods()
     send("web", 5)
@@ -151,7 +151,7 @@ describe("a loss", () => {
     expect(watch(2).losses).toEqual([{ source: "users", stops: [], failure }])
   })
 
-  test("names what a Pod cannot resolve, unless that may come from a Secret", () => {
+  test("names what a Pod cannot resolve, unless that may come from a Secret @medium", () => {
     const { cluster, watch, pods } = watched()
     const lookUp = () => {
       cluster.command(`kubectl exec ${pods().at(-1)?.name} -- getent hosts hidden-host`)
@@ -185,7 +185,7 @@ describe("the way in", () => {
     expect(journeys()).toMatchObject([{ outcome: "served", stops: ["port:node-1:30080", service, answering?.key] }])
   })
 
-  test("is marked where the browser got no answer, until a later load succeeds", () => {
+  test("is marked where the browser got no answer, until a later load succeeds @medium", () => {
     const { cluster, watch, journeys } = watched()
     const open = (node: string) => cluster.browse({ type: "browser/open", url: `http://${node}:30080/` })
     cluster.sendToHost("node-3", { type: "host/hang" })
@@ -229,7 +229,7 @@ describe("the way in", () => {
     ])
   })
 
-  test("is the Ingress for the host and its Service, without the controller's Pod", () => {
+  test("is the Ingress for the host and its Service, without the controller's Pod @medium", () => {
     const { cluster, watch, journeys } = watched()
     cluster.command("kubectl apply -f /opt/addons/ingress-nginx.yaml")
     cluster.command("kubectl create ingress shop --class=nginx --rule='shop.example/*=web:80'")

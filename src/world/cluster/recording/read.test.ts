@@ -213,7 +213,7 @@ it("rejects invalid or oversized JSON, and never throws for any value", async ()
   )
 })
 
-it("either rejects a corrupted recording or replays it without error", async () => {
+it("either rejects a corrupted recording or replays it without error @medium", async () => {
   const paths = pathsOf(saved)
   const corruption = fc.record({
     path: fc.constantFrom(...paths),

@@ -35,7 +35,7 @@ const exec = (cluster: HeadlessCluster, line: string, container = "shell") =>
   timed(cluster, `kubectl exec app -c ${container} -- ${line}`)
 
 describe("VolumeError", () => {
-  test("fails reads and writes of volumes only, and loses no data", () => {
+  test("fails reads and writes of volumes only, and loses no data @medium", () => {
     const cluster = withFaults(lab, { kind: "VolumeError", target, duration: "20s" })
     expect(exec(cluster, "cat /data/index.html").text).toContain("Input/output error")
     expect(exec(cluster, "sh -c 'echo more >> /data/index.html'").text).toContain("Input/output error")
@@ -60,14 +60,14 @@ describe("VolumeError", () => {
       expect(exec(cluster, `touch ${directory}/f`, "web").text).toContain("Input/output error")
   })
 
-  test("hits the given share of accesses", () => {
+  test("hits the given share of accesses @medium", () => {
     const cluster = withFaults(lab, { kind: "VolumeError", target, with: { share: 25 } })
     const { text } = exec(cluster, "sh -c 'for i in $(seq 200); do cat /data/index.html; sleep 0.1; done'")
     expect((text.split("error").length - 1) / 200).toBeCloseTo(0.25, 1)
   })
 })
 
-test("VolumeLatency delays the commands and requests that use the volume", () => {
+test("VolumeLatency delays the commands and requests that use the volume @medium", () => {
   const cluster = withFaults(lab, { kind: "VolumeLatency", target, with: { delay: "2s" }, duration: "60s" })
   expect(exec(cluster, "cat /data/index.html")).toEqual({ text: "hello\n", seconds: expect.closeTo(2, 0) })
   expect(exec(cluster, "sh -c 'cat /data/index.html; touch /data/x; true'").seconds).toBeCloseTo(4, 0)

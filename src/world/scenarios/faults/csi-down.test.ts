@@ -23,7 +23,7 @@ spec:
 test.each([
   ["CSIControllerDown", "Pending"],
   ["CSINodePluginDown", "Bound"],
-])("during %s a new claim is %s, and its Pod starts only afterwards", (kind, phase) => {
+])("during %s a new claim is %s, and its Pod starts only afterwards @medium", (kind, phase) => {
   const cluster = withFaults(lab, { kind, duration: "50s" })
   const phases = () => cluster.command("kubectl get pvc/data pod/app -o jsonpath='{.items[*].status.phase}'").output
   cluster.enter("kubectl apply -f -", manifests)

@@ -47,7 +47,7 @@ test.each<[string, JsonObject, string, string?]>([
     "etcd().healthy == 0 && lease('node-1').age > duration('20s')",
     "etcd().healthy == 3",
   ],
-])("%s takes effect and recovers", (kind, fault, symptom, healed) => {
+])("%s takes effect and recovers @medium", (kind, fault, symptom, healed) => {
   expect(outcomeOf(lab, { kind, ...fault }, symptom, healed)).toBe("acts")
 })
 
@@ -61,13 +61,13 @@ test.each<[JsonObject, string]>([
   [{ kind: "CrashLoop", target: { selector: "app=no" } }, "Pod in namespace default with labels app=no"],
   [{ kind: "SlowDisk", target: node2 }, "named node-2 that runs etcd"],
   [{ kind: "EtcdQuorumLoss", target: { count: 1 } }, "must hit 2 machines"],
-])("%j reports that it cannot act", (fault, reason) => {
+])("%j reports that it cannot act @medium", (fault, reason) => {
   expect(runScript(lab, [{ at: "0s", fault }], { expect: "true" }).warnings).toEqual([
     { path: "timeline[0]", message: expect.stringContaining(reason) },
   ])
 })
 
-test("a partition follows a replaced Pod, and drops pings too", () => {
+test("a partition follows a replaced Pod, and drops pings too @medium", () => {
   const steps = [
     { at: "0s", fault: { kind: "PodPartition", target: web, with: { peers: "app=near" } } },
     { at: "1s", every: "5s", times: 2, fault: { kind: "PodKill", target: web } },
@@ -81,7 +81,7 @@ test("a partition follows a replaced Pod, and drops pings too", () => {
   expect([ping("far"), ping("near")]).toEqual(["", expect.stringContaining("exit 1")])
 })
 
-describe("overlapping faults", () => {
+describe("overlapping faults @medium", () => {
   const crash = { kind: "NodeCrash", target: node2 }
   const cut = { kind: "PodPartition", target: web }
 
@@ -126,7 +126,7 @@ describe("overlapping faults", () => {
   })
 })
 
-test("EtcdFull refuses writes until etcd is compacted, defragmented and its alarm disarmed", () => {
+test("EtcdFull refuses writes until etcd is compacted, defragmented and its alarm disarmed @medium", () => {
   const scope = runScript(lab, [{ at: "0s", fault: { kind: "EtcdFull" } }], { expect: "elapsed > duration('4s')" })
   const pki = "/etc/kubernetes/pki/etcd"
   const etcdctl = (words: string): string =>
@@ -151,7 +151,7 @@ function start(file: string): { readonly stage: HeadlessCluster; readonly source
   return { stage: scope, source }
 }
 
-test("CrashLoop restarts CoreDNS", () => {
+test("CrashLoop restarts CoreDNS @medium", () => {
   const { stage: scope } = start("coredns-crash.yaml")
   scope.runUntil(() => scope.hasEnded, minutes(3))
   expect(scope.scenarioRun?.status).toBe("passed")
@@ -160,7 +160,7 @@ test("CrashLoop restarts CoreDNS", () => {
 test.each([
   [5, 10, [expect.stringMatching(/^self-heal.yaml:\d+:\d+: spec.goals\[0\]: was never false/)]],
   [65, 2, []],
-])("with its faults ended by hand after %i s, a stable goal passes in minute %i", (after, minute, warnings) => {
+])("with its faults ended by hand after %i s, a stable goal passes in minute %i @medium", (after, minute, warnings) => {
   const file = "self-heal.yaml"
   const { stage: scope, source } = start(file)
   scope.runUntil(() => scope.scenarioRun?.steps.length === 2, minutes(2))

@@ -12,7 +12,7 @@ const pushing = (settings: JsonObject): JsonObject[] => [
   { at: "1s", fault: { kind: "GitPush", with: { ...edit, ...settings } } },
 ]
 
-test("a scenario pushes a commit, which goals can read", () => {
+test("a scenario pushes a commit, which goals can read @medium", () => {
   const conditions = [
     "gitHead('shop').author == 'Dana'",
     "gitLog('shop').map(c, c.subject) == ['Release 2', 'Initial commit']",
@@ -33,7 +33,7 @@ test.each<[JsonObject, string]>([
   [{ repository: "other" }, "there is no repository other"],
   [{ file: "web.yaml" }, "there is no file web.yaml. The repository shop has app/web.yaml, ci.sh, old.txt"],
   [{ find: "web:3" }, 'app/web.yaml does not contain "web:3"'],
-])("a push with %j reports that it cannot act", (settings, reason) => {
+])("a push with %j reports that it cannot act @medium", (settings, reason) => {
   const { warnings } = runScript(cluster, pushing(settings), { expect: "elapsed > duration('2s')" })
   expect(warnings).toContainEqual({ path: "timeline[0]", message: expect.stringContaining(reason) })
 })
@@ -44,6 +44,6 @@ test.each<[JsonObject[], string]>([
   [[{ name: "a", files: { b: "", "b/c": "" } }], "[0].files: b cannot be both a file and a directory"],
   [[{ name: "a", commits: [{ message: "m", delete: ["b"] }] }], "[0].commits[0]: there is no file b"],
   [[{ name: "a", commits: [{ message: "m", branch: "b..c" }] }], '[0].commits[0]: "b..c" cannot be the name'],
-])("the repositories %j are refused", (repositories, error) => {
+])("the repositories %j are refused @medium", (repositories, error) => {
   expect(readTopology({ repositories })).toEqual({ error: expect.stringContaining(`topology.repositories${error}`) })
 })

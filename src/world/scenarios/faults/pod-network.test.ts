@@ -84,7 +84,7 @@ test("duplicate packets do not repeat a TCP request", () => {
 })
 
 describe("DNSError", () => {
-  test("fails the matching names for the target only, until it ends", () => {
+  test("fails the matching names for the target only, until it ends @medium", () => {
     const cluster = withFaults(lab, { kind: "DNSError", target: far, with: { patterns: ["w?b.*"] }, duration: "20s" })
     expect(timed(cluster, get("far", "web")).text).toContain("bad address")
     expect(timed(cluster, inPod("far", "nslookup web.default.svc.cluster.local")).text).toContain("SERVFAIL")

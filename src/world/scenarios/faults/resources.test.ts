@@ -25,6 +25,6 @@ test.each<[string, JsonObject, string, string?]>([
     `${tainted} && events('Evicted').size() > 0`,
     "true",
   ],
-])("%s acts", (kind, fault, symptom, healed) => {
+])("%s acts @medium", (kind, fault, symptom, healed) => {
   expect(outcomeOf(lab, { kind, ...fault }, symptom, healed)).toBe("acts")
 })

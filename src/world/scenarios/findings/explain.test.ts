@@ -124,7 +124,7 @@ test("a failed goal keeps the finding of that moment", () => {
   expect(cluster.feedbackOn("goal")).toContain("is 3, but should be at most 2.")
 })
 
-test("gives up on named values that stand for a huge condition", () => {
+test("gives up on named values that stand for a huge condition @medium", () => {
   const doubling = Array.from({ length: 19 }, (_, i) => [`v${i + 1}`, `v${i} && v${i} && v${i}`] as const)
   expect(feedback({ let: { v0: "web.replicas == 1", ...Object.fromEntries(doubling) }, expect: "v19" })).toBe("")
 })

@@ -15,7 +15,7 @@ test("goals and hints count from the end of the past", () => {
   expect(hints).toEqual([])
 })
 
-test("a mitigation reveals the feedback on the fix, and keeps its points when the learner gives up", () => {
+test("a mitigation reveals the feedback on the fix, and keeps its points when the learner gives up @medium", () => {
   const cluster = opened.fork()
   expect(cluster.scenarioRun?.goals[1]?.why).toBe("")
   act(cluster, scale(1), 20)
@@ -27,7 +27,7 @@ test("a mitigation reveals the feedback on the fix, and keeps its points when th
   expect(cluster.scenarioRun?.timeToFix).toBeUndefined()
 })
 
-test("a fix also passes a mitigation whose deadline is over", () => {
+test("a fix also passes a mitigation whose deadline is over @medium", () => {
   const cluster = opened.fork()
   cluster.run(seconds(61))
   expect(cluster.scenarioRun?.goals[0]?.state).toBe("failed")

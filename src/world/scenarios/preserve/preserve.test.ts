@@ -100,7 +100,7 @@ test.each([
     "kubectl create clusterrole more --verb=get --resource=pods && kubectl label clusterrole more rbac.authorization.k8s.io/aggregate-to-view=true",
   ],
   ["Node/node-1 cordon", "kubectl cordon node-1"],
-])("only remarks on %s, unless it is forbidden", (entry, command) => {
+])("only remarks on %s, unless it is forbidden @medium", (entry, command) => {
   expect(goalAfter(command)).toMatchObject({ state: "passed", remarks: [expect.any(String)] })
   expect(goalAfter(command, { forbid: [entry] })).toMatchObject({ state: "open", evidence: `preserve: ${entry}` })
 })
@@ -298,7 +298,7 @@ describe("the fields", () => {
     expect(goalAfter(create, { allow: ["ResourceQuota/shop/* created"] })?.remarks).toHaveLength(1)
   })
 
-  test("a Pod that differs from its template is refused until it is replaced", () => {
+  test("a Pod that differs from its template is refused until it is replaced @medium", () => {
     const cluster = start.fork()
     expect(goalAfter("kubectl set image pods -l app=web web=nginx:1.28", {}, cluster)?.evidence).toContain("handmade")
     cluster.enter("kubectl delete pods -l app=web")
@@ -306,7 +306,7 @@ describe("the fields", () => {
     expect(cluster.scenarioRun?.status).toBe("passed")
   })
 
-  test("an unchanged object may only be restarted", () => {
+  test("an unchanged object may only be restarted @medium", () => {
     const preserve = { unchanged: ["Deployment/web"] }
     expect(goalAfter("kubectl rollout restart deployment web", preserve)?.state).toBe("passed")
     expect(goalAfter("kubectl scale deployment web --replicas=3", preserve)?.evidence).toContain("Deployment/web spec")
@@ -326,7 +326,7 @@ describe("the fields", () => {
     expect(cluster.scenarioRun?.goals[0]).toMatchObject({ state: evidence ? "open" : "passed", evidence })
   })
 
-  test("a change to a machine counts although etcd was down at the baseline", () => {
+  test("a change to a machine counts although etcd was down at the baseline @medium", () => {
     const cluster = start.fork()
     const move = (from: string, to: string): string => `ssh control-plane mv ${from}/etcd.yaml ${to}; sleep 40`
     cluster.enter(move("/etc/kubernetes/manifests", "/root"))
@@ -340,7 +340,7 @@ describe("the fields", () => {
   test.each([
     ["livenessProbe: null", "passed"],
     ["livenessProbe: null, readinessProbe: null", "open"],
-  ])("after an incident added a liveness probe, {%s} leaves the goal %s", (fields, state) => {
+  ])("after an incident added a liveness probe, {%s} leaves the goal %s @medium", (fields, state) => {
     const cluster = start.fork()
     const timeline = [
       { name: "healthy", at: "0s", do: { run: patchContainer("livenessProbe: {tcpSocket: {port: 1}}") } },
@@ -358,7 +358,7 @@ describe("the fields", () => {
     ["kubectl cordon node-1", [true, true, true]],
     ["kubectl taint node node-1 a=b:NoSchedule", [false, false, false]],
     ["kubectl set env deployment/web LEVEL=debug", [false, false, true]],
-  ])("after %s, the checks of a task pass as %j", (command, passed) => {
+  ])("after %s, the checks of a task pass as %j @medium", (command, passed) => {
     const cluster = start.fork()
     const checks = [
       { text: "It has a Service.", expect: "exists('Service', 'web')", points: 3 },
@@ -383,7 +383,7 @@ describe("the fields", () => {
   test.each([
     [scale, [true, false, true]],
     ["kubectl set env deployment/web LEVEL=debug", [false, false, true]],
-  ])("after %s, checks that name the object through let pass as %j", (command, passed) => {
+  ])("after %s, checks that name the object through let pass as %j @medium", (command, passed) => {
     const cluster = start.fork()
     const values = { web: "get('Deployment', 'web')", labels: "web.spec.template.metadata.labels" }
     const checks = [

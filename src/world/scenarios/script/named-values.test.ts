@@ -10,7 +10,7 @@ function problemsOf(script: JsonObject): readonly string[] {
   return "problems" in read ? read.problems.map(({ path, message }) => `${path}: ${message}`) : []
 }
 
-test("a named value is lazy and current, and the let of a test step remembers", () => {
+test("a named value is lazy and current, and the let of a test step remembers @medium", () => {
   const cluster = boot(readTopology({ profile: 3, nodes: 1 }) as Topology)
   const goal = {
     name: "goal",

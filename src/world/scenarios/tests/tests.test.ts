@@ -119,7 +119,7 @@ describe("steps", () => {
     expect(tested(hang, withLiveness(probe))).toMatchObject({ state, why: state === "open" ? "Not restarted." : "" })
   })
 
-  test("a new Pod has the chosen namespace and labels, and runs commands", () => {
+  test("a new Pod has the chosen namespace and labels, and runs commands @medium", () => {
     const policy = `echo '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: web}, spec: {podSelector: {matchLabels: {app: web}}, ingress: [{from: [{podSelector: {matchLabels: {app: web}}}]}]}}' > p.yaml; sed -i '1i ---' p.yaml; kubectl apply -f p.yaml`
     const steps = [
       { pod: { labels: { app: "web" } }, expect: "reaches('new', 'http://web') && endpoints('web').ready == 3" },
@@ -168,7 +168,7 @@ describe("steps", () => {
     expect(goal).toMatchObject({ why: "It printed no.", evidence: "test[3]: exit code 3: no" })
   })
 
-  test("a test leaves no trace", () => {
+  test("a test leaves no trace @medium", () => {
     const steps = [
       { traffic: { name: "test", to: "web", rps: 5 }, pod: { namespace: "other" } },
       { fault: { kind: "NodeCrash", target: { names: ["node-1"] } }, run: "touch trace; kubectl delete service web" },

@@ -27,7 +27,7 @@ test.each([
   expect(run(...args)).toBe(result)
 })
 
-test("reports the features that are not simulated", () => {
+test("reports the features that are not simulated @medium", () => {
   expect(run('{print $1 > "names"}')).toMatch(/^awk: redirecting output is not simulated/)
   expect(run("{getline}")).toMatch(/^awk: getline is not simulated/)
   expect(run("BEGIN {while (1) n++}")).toMatch(/^awk: a computation this long is not simulated/)

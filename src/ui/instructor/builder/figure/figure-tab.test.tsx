@@ -320,7 +320,7 @@ describe("the Figure tab", () => {
   const press = (name: string | RegExp) => (fireEvent.click(screen.getByRole("button", { name })), settle())
   const labels = () => itemsOf(objectOf(currentSpec()["experiment"]), "readouts").map(({ label }) => label)
 
-  test("fills in the result of a new slider, and keeps the one that the author then chooses", async () => {
+  test("fills in the result of a new slider, and keeps the one that the author then chooses @medium", async () => {
     await open()
     await press("Add slider")
     expect([labels(), objectOf(currentSpec()["experiment"])["duration"]]).toEqual([["Most ready Pods"], "2m30s"])

@@ -39,7 +39,7 @@ const textsOf = ({ scenario, manifests }: DraftFiles) =>
   manifestTexts(objectOf(readYaml(scenario)?.["spec"]), manifests)
 
 test.each([withFile, inline])(
-  "each number becomes a valid slider, and is written back when that is removed",
+  "each number becomes a valid slider, and is written back when that is removed @medium",
   (draft) => {
     const names = valuesIn(draft).map((number) => {
       const experiment = withSlider(draft, number)

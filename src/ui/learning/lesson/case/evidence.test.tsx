@@ -60,7 +60,7 @@ describe("a case", () => {
   }
   const shown = () => ["run-chart", "scene", "path", "proposed-change"].filter((id) => screen.queryByTestId(id))
 
-  test("shows its chart and its commands", async () => {
+  test("shows its chart and its commands @medium", async () => {
     await open()
     expect([shown(), textsAt("pre, h4")]).toEqual([["run-chart"], ["$ kubectl get pods", "web Error"]])
   })

@@ -373,7 +373,7 @@ test.each([2, 3])("%i nodes stand in one row beside every tool of a lesson", (co
   }
 })
 
-test("siblings have cards of one size, however wide the letters of their names are", () => {
+test("siblings have cards of one size, however wide the letters of their names are @medium", () => {
   const suffixes: Readonly<Record<string, string>> = { x2k10: "ljlft", x2k11: "mw4q8" }
   const facts = withObjects(factsOf(3, [{ ...web, name: "report", pods: [0, 1, 1, 1, 2] }]), (object) => ({
     ...object,

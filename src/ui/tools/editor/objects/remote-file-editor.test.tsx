@@ -45,7 +45,7 @@ describe("the editor of a machine's file", () => {
   const isSaved = () => screen.queryByLabelText(t("editor>saved")) !== null
   const notices = () => textsAt("output").filter((text) => text.startsWith("app.conf on node-1"))
 
-  test("follows the file until the learner edits it", async () => {
+  test("follows the file until the learner edits it @medium", async () => {
     await open("a")
     await setDisk("b")
     expect([editor().value, isSaved(), notices()]).toEqual(["b", true, []])

@@ -63,7 +63,7 @@ test.each<[string, Action[], object?]>([
   expect(retime(saved)).toBe(saved)
 })
 
-test("all waits together last at most 30 minutes", () => {
+test("all waits together last at most 30 minutes @medium", () => {
   const actions = Array.from({ length: 20 }, (_, i): Action => [1, line("sleep 100"), i > 0 ? { commands: [i] } : {}])
   expect(timesOf(recording(actions, 1)).at(-1)).toBeOneOf([1_701, 1_702, 1_703])
 })
@@ -131,7 +131,7 @@ const withGit = { topology: { profile: 4, nodes: 1 } }
 const slowCommit = line("git init -q; sleep 5; git commit -q --allow-empty -m a")
 const neverMade = { key: "a", at: seconds(3), seconds: 1 }
 
-test("a commit that slips past the end of its branch keeps its second", () => {
+test("a commit that slips past the end of its branch keeps its second @medium", () => {
   const commitsAfter = (end: number, commits: object[]) => {
     const saved = recording([], 1, { ...withGit, branches: [{ ...branch([[2, slowCommit]], 10), commits }] })
     return retime({ ...saved, branches: saved.branches.map((each) => ({ ...each, end: seconds(end) })) }).branches[0]

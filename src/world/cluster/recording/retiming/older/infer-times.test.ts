@@ -62,7 +62,7 @@ test.each<[string, Action[], object]>([
   expect(retime(saved)).toBe(saved)
 })
 
-test("a branch inherits the delays before its fork, and a lecture's moments move with their branch", () => {
+test("a branch inherits the delays before its fork, and a lecture's moments move with their branch @medium", () => {
   const child = (id: number, forkedAt: number, shared: number, actions: Action[]) => ({
     ...branch([], 20),
     id,
@@ -119,7 +119,7 @@ describe("a goal that now takes longer", () => {
   })
 })
 
-test("the first action waits for a setup that now takes longer, but only if a command depends on it", () => {
+test("the first action waits for a setup that now takes longer, but only if a command depends on it @medium", () => {
   // This cluster starts no Pods, so the setup waits a minute for the Deployment.
   const labels = { app: "web" }
   const template = { metadata: { labels }, spec: { containers: [{ name: "web", image: "nginx" }] } }
