@@ -1,6 +1,6 @@
 import { expect, test } from "vitest"
-import { auditedRequests, isRefused } from "../teaching/why/audit.ts"
-import { stagesOf } from "../teaching/why/request.ts"
+import { auditedRequests, isRefused } from "../teaching/diagnosis/facts/audit.ts"
+import { stagesOf } from "../teaching/diagnosis/rules/access/request-stages.ts"
 import { ApiWorld } from "../dev/testing/apiserver.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { lineText } from "./format.ts"

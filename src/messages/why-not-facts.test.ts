@@ -2,9 +2,9 @@
 import { expect, test } from "vitest"
 import type { JsonObject } from "../core/base/json.ts"
 import { seconds } from "../core/base/time.ts"
-import { diagnose } from "../teaching/why/not/diagnose.ts"
-import { keyOf } from "../teaching/why/not/diagnosis.ts"
-import type { RuntimeFacts } from "../teaching/why/not/runtime-facts.ts"
+import { diagnose } from "../teaching/diagnosis/diagnose.ts"
+import { keyOf } from "../teaching/diagnosis/rule.ts"
+import type { RuntimeFacts } from "../teaching/diagnosis/facts/runtime-facts.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { findingsText } from "./explanation-text.ts"
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { JsonObject } from "../core/base/json.ts"
 import type { Micros } from "../core/base/time.ts"
 import { gatewayDefinitions } from "../world/cluster/addons/gateway-crds.ts"
-import { blockersOf } from "../teaching/why/not/blockers.ts"
+import { blockersOf } from "../teaching/diagnosis/blockers.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { formatLine } from "./format.ts"
 

@@ -1,9 +1,9 @@
 import { conditionOf, listAt, nameOf, textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import type { DiagnosisContext } from "../why/not/diagnosis.ts"
+import type { DiagnosisContext } from "../diagnosis/rule.ts"
 import type { Evidence, Gate, Track } from "./contract.ts"
-import { cardOf, describe, fact, fieldOf, listed, pair, scopeCard, upToEnd, words, wordsOf } from "./parts.ts"
-import { specField } from "./pod/pod-case.ts"
+import { cardOf, describe, fact, fieldOf, listed, pair, scopeCard, upToEnd, words, wordsOf } from "../diagnosis/evidence.ts"
+import { specField } from "../diagnosis/facts/pod-case.ts"
 
 /** Whether a HorizontalPodAutoscaler finds its workload, and can compute its usage. Empty if there is no such object. */
 export function autoscalerTrack(key: string, ctx: DiagnosisContext): readonly Track[] {

@@ -1,13 +1,13 @@
 import { conditionOf, textAt } from "../../core/base/json-path.ts"
 import { runtimeUnits } from "../../machine/config/runtimes.ts"
 import type { Reason } from "../why/contract.ts"
-import { subjectOf } from "../why/not/blockers.ts"
-import { rootCauses } from "../why/not/causes.ts"
-import type { DiagnosisContext } from "../why/not/diagnosis.ts"
-import { missingHeartbeats, nodeNotReady, notRunningOn } from "../why/not/node-not-ready.ts"
-import { isForeignServer, publishedServer } from "./api/server-address.ts"
+import { subjectOf } from "../diagnosis/blockers.ts"
+import { rootCauses } from "../diagnosis/root-causes.ts"
+import type { DiagnosisContext } from "../diagnosis/rule.ts"
+import { missingHeartbeats, nodeNotReady, notRunningOn } from "../diagnosis/rules/node/node-not-ready.ts"
+import { isForeignServer, publishedServer } from "../diagnosis/facts/server-address.ts"
 import { gatesBySubject, type Evidence, type Gate, type Track } from "./contract.ts"
-import { alone, fact, kubectl, pair, scopeCard, upToEnd, words, wordsOf } from "./parts.ts"
+import { alone, fact, kubectl, pair, scopeCard, upToEnd, words, wordsOf } from "../diagnosis/evidence.ts"
 
 type NodeGateName = (typeof gatesBySubject.node)[number]
 

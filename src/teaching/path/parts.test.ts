@@ -14,7 +14,7 @@ import {
   ownLabels,
   requestCard,
   words,
-} from "./parts.ts"
+} from "../diagnosis/evidence.ts"
 
 /** Its gates are named by their index. */
 const track = (...states: (GateState | "suspect")[]): Track => ({

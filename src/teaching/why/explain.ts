@@ -4,7 +4,7 @@ import { chainOf, chainOfEvent, type WorldFacts } from "./chain.ts"
 import type { Chain, Question, Explanation } from "./contract.ts"
 import type { Change } from "./ledger.ts"
 import { isNotable, sentenceOfCondition } from "./sentences.ts"
-import { noFindings } from "./not/diagnose.ts"
+import { noFindings } from "../diagnosis/diagnose.ts"
 
 /** Explains a question, or returns undefined if nothing is known about it. */
 export function* explain(question: Question, facts: WorldFacts): HistoryQuery<Explanation | undefined> {

@@ -10,8 +10,8 @@ import { nothing } from "../../core/sim/types.ts"
 import { World } from "../../core/sim/world.ts"
 import type { HistoryRequest, HistoryQuery } from "./history-requests.ts"
 import type { WorldFacts } from "./chain.ts"
-import { clusterSnapshot, type ClusterSnapshot, type MachineState } from "./not/snapshot.ts"
-import { diagnose } from "./not/diagnose.ts"
+import { clusterSnapshot, type ClusterSnapshot, type MachineState } from "../diagnosis/facts/snapshot.ts"
+import { diagnose } from "../diagnosis/diagnose.ts"
 import { ChangeRecorder } from "./change-recorder.ts"
 
 /** The number of events between two reads of the API servers' audit logs, which keep only their latest entries. */

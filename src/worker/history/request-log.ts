@@ -1,7 +1,7 @@
 import { millis, minutes, seconds, type Micros } from "../../core/base/time.ts"
 import type { Path } from "../../teaching/path/contract.ts"
 import type { PathHop, RequestChoice, RequestsListed, RequestsQuery, RequestsStatus } from "../protocol/request-path.ts"
-import type { AuditedRequest } from "../../teaching/why/audit.ts"
+import type { AuditedRequest } from "../../teaching/diagnosis/facts/audit.ts"
 import { CapturedRequest } from "../observers/packets/captured-request.ts"
 import { PacketCapture, sampleInterval } from "../observers/packets/packet-capture.ts"
 import {

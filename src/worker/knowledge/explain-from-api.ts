@@ -1,7 +1,7 @@
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Explanation, Question } from "../../teaching/why/contract.ts"
-import { diagnose } from "../../teaching/why/not/diagnose.ts"
-import { apiSnapshot } from "../../teaching/why/not/snapshot.ts"
+import { diagnose } from "../../teaching/diagnosis/diagnose.ts"
+import { apiSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 
 /** Answers "Why?" from API objects alone. It has no causal chains, because those run through machines and processes. */
 export function explainFromApi(question: Question, kernel: Kernel): Explanation | undefined {

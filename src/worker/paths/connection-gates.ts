@@ -18,13 +18,13 @@ import {
   showOpenPorts,
   words,
   wordsOf,
-} from "../../teaching/path/parts.ts"
+} from "../../teaching/diagnosis/evidence.ts"
 import { openPorts, podsGate, portGate, serviceGate } from "../../teaching/path/service/service-gates.ts"
 import type { Reason } from "../../teaching/why/contract.ts"
 import { manualEndpointsEvidence } from "../../teaching/path/service/manual-endpoints.ts"
-import { reason, type DiagnosisContext } from "../../teaching/why/not/diagnosis.ts"
-import { staleRules } from "../../teaching/why/not/node-network.ts"
-import { selectedBy, serviceAt, serviceKey, targetPortOn, type Service } from "../../teaching/why/not/pods.ts"
+import { reason, type DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { staleRules } from "../../teaching/diagnosis/rules/node/node-network.ts"
+import { selectedBy, serviceAt, serviceKey, targetPortOn, type Service } from "../../teaching/diagnosis/facts/pods.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import type { PathHop } from "../protocol/request-path.ts"
 import { destinationAfter, failedHop, hopsOf, hopWords, podAt, policyGateOf, stoppedEarlier } from "./sent.ts"

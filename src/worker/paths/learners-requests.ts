@@ -1,6 +1,6 @@
 // The learner's requests to applications and to the API server, and the one of them that matters now.
 import { seconds, type Micros } from "../../core/base/time.ts"
-import type { AuditedRequest } from "../../teaching/why/audit.ts"
+import type { AuditedRequest } from "../../teaching/diagnosis/facts/audit.ts"
 import type { UnsentRequest } from "../observers/packets/api-capture.ts"
 import { CapturedRequest } from "../observers/packets/captured-request.ts"
 import type { RequestSummary } from "../protocol/request-path.ts"

@@ -14,7 +14,7 @@ import {
   requestCard,
   scopeCard,
   words,
-} from "../../teaching/path/parts.ts"
+} from "../../teaching/diagnosis/evidence.ts"
 import {
   allRules,
   gatesBehind,
@@ -22,8 +22,8 @@ import {
   unservedRoute,
   type RouteRule,
 } from "../../teaching/path/service/routes.ts"
-import type { DiagnosisContext } from "../../teaching/why/not/diagnosis.ts"
-import { selectedBy, serviceAt } from "../../teaching/why/not/pods.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { selectedBy, serviceAt } from "../../teaching/diagnosis/facts/pods.ts"
 import { nearest } from "../../core/base/spelling.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import { deliveryGates, podChosen } from "./connection-gates.ts"

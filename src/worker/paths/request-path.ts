@@ -1,7 +1,7 @@
 import { apiTrack } from "../../teaching/path/api/api-track.ts"
 import { unsentTrack } from "../../teaching/path/api/connection.ts"
 import type { Path, Track } from "../../teaching/path/contract.ts"
-import type { ClusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import { CapturedRequest } from "../observers/packets/captured-request.ts"
 import { summaryOf, type SentRequest } from "./learners-requests.ts"
 import { relayTrack } from "./relay-track.ts"

@@ -10,12 +10,12 @@ import {
   upToEnd,
   words,
   wordsOf,
-} from "../../teaching/path/parts.ts"
+} from "../../teaching/diagnosis/evidence.ts"
 import { allRules } from "../../teaching/path/service/routes.ts"
-import { contextOf } from "../../teaching/why/not/blockers.ts"
-import type { DiagnosisContext } from "../../teaching/why/not/diagnosis.ts"
-import { lastErrorIn } from "../../teaching/why/not/pod-notes.ts"
-import type { ClusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import { contextOf } from "../../teaching/diagnosis/blockers.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { lastErrorIn } from "../../teaching/diagnosis/rules/pod/pod-notes.ts"
+import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import type { CapturedRequest } from "../observers/packets/captured-request.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import { describeRequest, dnsQueryIn, isTlsHello } from "../observers/packets/payloads.ts"

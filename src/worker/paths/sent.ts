@@ -2,10 +2,10 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { Endpoint } from "../../machine/net/host-network.ts"
 import type { Gate, GateName, Words } from "../../teaching/path/contract.ts"
-import { words } from "../../teaching/path/parts.ts"
+import { words } from "../../teaching/diagnosis/evidence.ts"
 import { policyGate } from "../../teaching/path/service/policy.ts"
-import type { DiagnosisContext } from "../../teaching/why/not/diagnosis.ts"
-import { isLive, podsIn } from "../../teaching/why/not/pods.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { isLive, podsIn } from "../../teaching/diagnosis/facts/pods.ts"
 import { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import type { PathHop } from "../protocol/request-path.ts"
 

@@ -4,9 +4,9 @@ import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Gate } from "../../teaching/path/contract.ts"
-import { words } from "../../teaching/path/parts.ts"
-import { sinceOf } from "../../teaching/why/not/diagnosis.ts"
-import type { ClusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import { words } from "../../teaching/diagnosis/evidence.ts"
+import { sinceOf } from "../../teaching/diagnosis/rule.ts"
+import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 
 /** The cluster with a request's client as it was then. That of `kubectl run --rm` is gone before its path is opened. */
 export function withClient(snapshot: ClusterSnapshot, client: Pod | undefined): ClusterSnapshot {

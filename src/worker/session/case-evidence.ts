@@ -1,7 +1,7 @@
 // What a case shows of its finished run.
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Path, Track } from "../../teaching/path/contract.ts"
-import type { ClusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import type { Topology } from "../../world/cluster/topology.ts"
 import { tryCommands } from "../../world/cluster/try-commands.ts"
 import type { ExperimentRunner } from "../../world/experiments/experiment-runner.ts"

@@ -11,7 +11,7 @@ vi.mock("../../teaching/coach/coach.on-demand.ts", () => ({
   advise: (_: unknown, cluster: unknown) => (cluster ? "about the cluster" : "about the command"),
 }))
 vi.mock("../../teaching/lessons/panels/content.ts", () => ({ panelContent: () => ({ type: "table", rows: [] }) }))
-vi.mock("../../teaching/why/not/snapshot.ts", () => ({
+vi.mock("../../teaching/diagnosis/facts/snapshot.ts", () => ({
   apiSnapshot: () => "objects",
   clusterSnapshot: (_: unknown, machines: readonly string[]) => (machines.length > 0 ? "faults" : "internals"),
 }))

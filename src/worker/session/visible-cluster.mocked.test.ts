@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest"
 import { visibleCluster } from "./visible-cluster.ts"
 
 vi.mock("../observers/host-view.ts", () => ({ viewHosts: () => ["a stopped machine"] }))
-vi.mock("../../teaching/why/not/snapshot.ts", () => ({
+vi.mock("../../teaching/diagnosis/facts/snapshot.ts", () => ({
   apiSnapshot: () => "only objects",
   clusterSnapshot: (_: unknown, machines: unknown) => ({ machines }),
 }))

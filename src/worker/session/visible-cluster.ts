@@ -1,5 +1,5 @@
 import type { Kernel } from "../../core/sim/kernel.ts"
-import { apiSnapshot, clusterSnapshot, type ClusterSnapshot } from "../../teaching/why/not/snapshot.ts"
+import { apiSnapshot, clusterSnapshot, type ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import { viewHosts } from "../observers/host-view.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
 

@@ -5,7 +5,7 @@ import { etcdCluster, encryptedUnder, etcdSnapshot, objectAt, etcdRevision } fro
 import { storagePrefixes } from "../../commands/etcdctl/registry-keys.ts"
 import type { Host } from "../../core/sim/host.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
-import { decisionsIn } from "../../teaching/why/not/snapshot.ts"
+import { decisionsIn } from "../../teaching/diagnosis/facts/snapshot.ts"
 import type { ControlPlaneView, EtcdView, SchedulingView } from "../protocol/diagram.ts"
 import { viewHost } from "../observers/host-view.ts"
 import { calledMachines } from "./called-machines.ts"

@@ -5,8 +5,8 @@ import { formatLine } from "../../messages/format.ts"
 import { actorId, outside, type Body } from "../../core/sim/types.ts"
 import { Laptop } from "../../dev/testing/laptop.ts"
 import type { Reason } from "../../teaching/why/contract.ts"
-import { clusterSnapshot } from "../../teaching/why/not/snapshot.ts"
-import { blockersOf } from "../../teaching/why/not/blockers.ts"
+import { clusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { blockersOf } from "../../teaching/diagnosis/blockers.ts"
 
 openCatalogue()
 

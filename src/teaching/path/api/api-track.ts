@@ -3,12 +3,12 @@ import { resourcePath, type Action } from "../../../core/api/rbac/rules.ts"
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { RequestStage } from "../../../kubernetes/apiserver/access/steps.ts"
 import type { AccessReview, AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import type { AuditedRequest } from "../../why/audit.ts"
-import { contextOf } from "../../why/not/blockers.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { whyForbidden } from "../../why/not/forbidden.ts"
-import type { ClusterSnapshot } from "../../why/not/snapshot.ts"
-import { actionOf, stagesOf, type StageReport } from "../../why/request.ts"
+import type { AuditedRequest } from "../../diagnosis/facts/audit.ts"
+import { contextOf } from "../../diagnosis/blockers.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { whyForbidden } from "../../diagnosis/rules/access/forbidden.ts"
+import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
+import { actionOf, stagesOf, type StageReport } from "../../diagnosis/rules/access/request-stages.ts"
 import type { Evidence, Gate, GateName, Track, Words } from "../contract.ts"
 import {
   alone,
@@ -22,10 +22,10 @@ import {
   namesakeEvidence,
   words,
   wordsOf,
-} from "../parts.ts"
-import { authorizationEvidence, shortUser } from "./authorization.ts"
+} from "../../diagnosis/evidence.ts"
+import { authorizationEvidence, shortUser } from "../../diagnosis/rules/access/role-evidence.ts"
 import { budgetGate } from "./budget.ts"
-import { refusalEvidence, type Refused } from "./refusals.ts"
+import { refusalEvidence, type Refused } from "../../diagnosis/rules/access/refusal-evidence.ts"
 
 const gateNames: Readonly<Record<RequestStage, GateName>> = {
   authentication: "authentication",

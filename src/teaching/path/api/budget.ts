@@ -4,9 +4,9 @@ import { fromObject, matches, type SelectorObject } from "../../../core/api/sele
 import type { JsonObject } from "../../../core/base/json.ts"
 import { nameOf, numberAt, valueAt } from "../../../core/base/json-path.ts"
 import type { AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
 import type { Evidence, Gate } from "../contract.ts"
-import { alone, cardOf, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../parts.ts"
+import { alone, cardOf, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../../diagnosis/evidence.ts"
 
 export function budgetGate({ namespace, name, code }: AuditEntry, ctx: DiagnosisContext): Gate {
   const pod = ctx.object(`pods/${namespace}/${name}`) as Pod | undefined

@@ -1,9 +1,9 @@
 // Why kubectl has reached no API server.
 import type { FailedDial } from "../../../machine/net/packet-tap.ts"
-import type { ClusterSnapshot, MachineState, ProcessState } from "../../why/not/snapshot.ts"
+import type { ClusterSnapshot, MachineState, ProcessState } from "../../diagnosis/facts/snapshot.ts"
 import type { Gate, Track } from "../contract.ts"
-import { alone, fact, pair, scopeCard, unreached, words } from "../parts.ts"
-import { isForeignServer, publishedServer } from "./server-address.ts"
+import { alone, fact, pair, scopeCard, unreached, words } from "../../diagnosis/evidence.ts"
+import { isForeignServer, publishedServer } from "../../diagnosis/facts/server-address.ts"
 
 type Failure = Omit<FailedDial, "payload">
 type Finding = Pick<Gate, "sentences" | "evidence">

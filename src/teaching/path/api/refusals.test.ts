@@ -4,11 +4,11 @@ import { evidenceText, keyText } from "../../../dev/testing/path-evidence.ts"
 import { objectWith } from "../../../dev/testing/stored-cluster.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
 import type { AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { shortUser } from "./authorization.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { shortUser } from "../../diagnosis/rules/access/role-evidence.ts"
 import { budgetGate } from "./budget.ts"
 import { unsentTrack } from "./connection.ts"
-import { refusalEvidence } from "./refusals.ts"
+import { refusalEvidence } from "../../diagnosis/rules/access/refusal-evidence.ts"
 
 /** `objects` are by their keys. */
 const contextWith = (objects: Record<string, JsonObject>, machines: readonly object[] = []) =>

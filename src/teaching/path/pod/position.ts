@@ -3,12 +3,12 @@ import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { conditionOf, textAt } from "../../../core/base/json-path.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { Reason } from "../../why/contract.ts"
-import { rootCauses } from "../../why/not/causes.ts"
-import { sinceOf, type DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { podNotes } from "../../why/not/pod-notes.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import { sinceOf, type DiagnosisContext } from "../../diagnosis/rule.ts"
+import { podNotes } from "../../diagnosis/rules/pod/pod-notes.ts"
 import { gatesBySubject } from "../contract.ts"
-import { allReasons, statusOf } from "./pod-case.ts"
-import { ownVolumes } from "./volumes.ts"
+import { allReasons, statusOf } from "../../diagnosis/facts/pod-case.ts"
+import { ownVolumes } from "../../diagnosis/rules/pod/volumes.ts"
 
 export type PodGateName = (typeof gatesBySubject.pod)[number]
 

@@ -1,8 +1,8 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import type { Service } from "../../why/not/pods.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import type { Service } from "../../diagnosis/facts/pods.ts"
 import type { Evidence } from "../contract.ts"
-import { cardOf, describe, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../parts.ts"
+import { cardOf, describe, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../../diagnosis/evidence.ts"
 
 const serviceLabel = "kubernetes.io/service-name"
 

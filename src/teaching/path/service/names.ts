@@ -2,16 +2,16 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { nameOf, textAt } from "../../../core/base/json-path.ts"
-import { rootCauses } from "../../why/not/causes.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { podsIn, serviceAt } from "../../why/not/pods.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { podsIn, serviceAt } from "../../diagnosis/facts/pods.ts"
 import {
   clusterDnsProblems,
   dnsService,
   resolverProblems,
   serviceNamedBy,
   upstreamProblems,
-} from "../../why/not/upstreams.ts"
+} from "../../diagnosis/rules/network/upstreams.ts"
 import type { Evidence, Gate } from "../contract.ts"
 import {
   alone,
@@ -27,8 +27,8 @@ import {
   namesakeEvidence,
   words,
   wordsOf,
-} from "../parts.ts"
-import { specField, topOwnerOf } from "../pod/pod-case.ts"
+} from "../../diagnosis/evidence.ts"
+import { specField, topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
 import { podsGate } from "./service-gates.ts"
 
 type Finding = Pick<Gate, "sentences" | "evidence">

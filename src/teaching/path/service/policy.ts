@@ -7,10 +7,10 @@ import { resolvePeer, resolvePort, type NetworkPolicy } from "../../../kubernete
 import type { Endpoint } from "../../../machine/net/host-network.ts"
 import { isPeer, isPort } from "../../../machine/net/policy-filter.ts"
 import type { Direction } from "../../../machine/net/policy-rules.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { podsIn } from "../../why/not/pods.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { podsIn } from "../../diagnosis/facts/pods.ts"
 import type { Gate } from "../contract.ts"
-import { cardOf, describe, fact, fieldOf, labelTexts, listed, ownLabels, pair, words } from "../parts.ts"
+import { cardOf, describe, fact, fieldOf, labelTexts, listed, ownLabels, pair, words } from "../../diagnosis/evidence.ts"
 
 /** What a node has decided about a connection's first packet. */
 export interface PolicyVerdict {

@@ -5,9 +5,9 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { fromObject, selectorText, type Labels, type SelectorObject } from "../../../core/api/selectors.ts"
 import { listAt, nameOf, numberAt, textAt, textsAt, valueAt } from "../../../core/base/json-path.ts"
 import type { Reason } from "../../why/contract.ts"
-import { rootCauses } from "../../why/not/causes.ts"
-import type { DiagnosisContext } from "../../why/not/diagnosis.ts"
-import { serviceAt } from "../../why/not/pods.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { serviceAt } from "../../diagnosis/facts/pods.ts"
 import type { Evidence, Gate } from "../contract.ts"
 import {
   alone,
@@ -24,7 +24,7 @@ import {
   namesakeEvidence,
   words,
   wordsOf,
-} from "../parts.ts"
+} from "../../diagnosis/evidence.ts"
 import { backendGates } from "./service-gates.ts"
 
 export interface RouteRule {

@@ -3,9 +3,9 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { fromMap, matches } from "../../../core/api/selectors.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import type { Reason } from "../../why/contract.ts"
-import { subjectOf } from "../../why/not/blockers.ts"
-import { rootCauses } from "../../why/not/causes.ts"
-import { keyOf, type DiagnosisContext } from "../../why/not/diagnosis.ts"
+import { subjectOf } from "../../diagnosis/blockers.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import { keyOf, type DiagnosisContext } from "../../diagnosis/rule.ts"
 import {
   isLive,
   isServing,
@@ -18,7 +18,7 @@ import {
   workloadsBehind,
   type Service,
   type ServicePort,
-} from "../../why/not/pods.ts"
+} from "../../diagnosis/facts/pods.ts"
 import { endOf, leadingTrack, type Card, type Evidence, type Gate, type Row } from "../contract.ts"
 import {
   alone,
@@ -35,8 +35,8 @@ import {
   showOpenPorts,
   words,
   wordsOf,
-} from "../parts.ts"
-import { allReasons } from "../pod/pod-case.ts"
+} from "../../diagnosis/evidence.ts"
+import { allReasons } from "../../diagnosis/facts/pod-case.ts"
 import { podTrack, workloadTracks } from "../pod/workload-tracks.ts"
 
 const podsCard = (pods: readonly Pod[]): Card =>

@@ -1,7 +1,7 @@
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { listAt, nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import { kubectl } from "../../path/parts.ts"
+import { kubectl } from "../../diagnosis/evidence.ts"
 import { namespaceOf } from "../manifest.ts"
 import type { Preparation } from "./preparation.ts"
 

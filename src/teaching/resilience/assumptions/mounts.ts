@@ -2,7 +2,7 @@
 import { listAt, nameOf, textAt, textsAt, valueAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { standIn } from "../../../machine/containers/images/index.ts"
-import { kubectl } from "../../path/parts.ts"
+import { kubectl } from "../../diagnosis/evidence.ts"
 import { namespaceOf } from "../manifest.ts"
 import { containerPath, containersOf } from "../pod-specs.ts"
 import { podsOf } from "./images.ts"

@@ -2,7 +2,7 @@
 import { fromObject, matches, type SelectorObject } from "../../../core/api/selectors.ts"
 import { listAt, nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
-import { kubectl } from "../../path/parts.ts"
+import { kubectl } from "../../diagnosis/evidence.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
 import { containerPath, containersOf, podLabelsOf, type Draft } from "../pod-specs.ts"
 import type { Assumption } from "./contract.ts"

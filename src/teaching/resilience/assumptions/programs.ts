@@ -3,7 +3,7 @@ import { fromObject, matches, type SelectorObject } from "../../../core/api/sele
 import { listAt, nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import type { Field } from "../../path/contract.ts"
-import { kubectl } from "../../path/parts.ts"
+import { kubectl } from "../../diagnosis/evidence.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
 import { containerPath, containersOf, podLabelsOf } from "../pod-specs.ts"
 import { isRelated } from "./likeness.ts"

@@ -6,7 +6,7 @@ import { listAt, nameOf, textAt, textsAt, valueAt } from "../../../core/base/jso
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { serviceCidr } from "../../../kubernetes/apiserver/services/ranges.ts"
 import type { Field } from "../../path/contract.ts"
-import { kubectl, labelTexts } from "../../path/parts.ts"
+import { kubectl, labelTexts } from "../../diagnosis/evidence.ts"
 import { rulesOf } from "../../path/service/routes.ts"
 import { kindOf, namespaceOf, qualifiedName } from "../manifest.ts"
 import { containersOf, podLabelsOf, podSpecOf, type Draft } from "../pod-specs.ts"

@@ -3,7 +3,7 @@ import { readDocuments } from "../../../core/api/yaml.ts"
 import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { lastApplied, withoutLastApplied } from "../../../commands/kubectl/last-applied.ts"
-import type { ClusterSnapshot } from "../not/snapshot.ts"
+import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
 
 /** Whether each object of a manifest is as it was last applied, from this file or from anywhere else. */
 export function isApplied(manifest: string, cluster: ClusterSnapshot): boolean {

@@ -11,7 +11,7 @@ import { containerdConfigPath } from "../../../machine/config/runtimes.ts"
 import { ownershipRoot, type Inode } from "../../../machine/containers/files/ownership.ts"
 import { exitErrorKey, type ExitError } from "../../../machine/containers/programs/startup.ts"
 import type { Reason } from "../contract.ts"
-import { reason } from "../not/diagnosis.ts"
+import { reason } from "../../diagnosis/rule.ts"
 import { valuesNamed } from "./work.ts"
 
 interface Edit {

@@ -4,7 +4,7 @@ import type { ApiObject } from "../../../core/api/meta.ts"
 import { isObject, type Json } from "../../../core/base/json.ts"
 import { listAt, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import type { Reason } from "../contract.ts"
-import { podsIn, selectedBy, targetPortOn, type Service } from "../not/pods.ts"
+import { podsIn, selectedBy, targetPortOn, type Service } from "../../diagnosis/facts/pods.ts"
 import { keysAt, remark, valuesNamed, type ObjectRule } from "./work.ts"
 
 export const emptySelection: ObjectRule = (object, ctx) => {

@@ -6,7 +6,7 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { writeBy } from "../../../dev/testing/stored-cluster.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
-import { withoutSuperseded } from "../not/pods.ts"
+import { withoutSuperseded } from "../../diagnosis/facts/pods.ts"
 import { editedReplica, pullSecretForOtherRegistry, unknownNodeLabel, unmountedVolume } from "./pod-templates.ts"
 import type { ReviewContext } from "./work.ts"
 

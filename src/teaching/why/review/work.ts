@@ -4,8 +4,8 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Reason } from "../contract.ts"
-import { keyOf, reason, sinceOf } from "../not/diagnosis.ts"
-import type { ClusterSnapshot } from "../not/snapshot.ts"
+import { keyOf, reason, sinceOf } from "../../diagnosis/rule.ts"
+import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
 
 export interface ReviewContext extends ClusterSnapshot {
   /** When the task began. */

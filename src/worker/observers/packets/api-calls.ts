@@ -5,7 +5,7 @@ import { eventId, type Event } from "../../../core/sim/types.ts"
 import type { HttpRequest } from "../../../machine/net/http.ts"
 import type { Departure } from "../../../machine/net/packet-tap.ts"
 import { isWebRequest, type WebRequest } from "../../../machine/net/web.ts"
-import { auditedRequests } from "../../../teaching/why/audit.ts"
+import { auditedRequests } from "../../../teaching/diagnosis/facts/audit.ts"
 import type { ApiCall, ConnectionTrace } from "./connection-trace.ts"
 
 const callsMax = 20

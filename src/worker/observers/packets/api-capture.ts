@@ -3,7 +3,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { FailedDial } from "../../../machine/net/packet-tap.ts"
 import { eventId, type ActorId, type Event, type EventId } from "../../../core/sim/types.ts"
 import type { HttpRequest } from "../../../machine/net/http.ts"
-import { auditedRequests, type AuditedRequest } from "../../../teaching/why/audit.ts"
+import { auditedRequests, type AuditedRequest } from "../../../teaching/diagnosis/facts/audit.ts"
 
 const requestsMax = 40
 const apiPaths = /^\/(apis?|openapi|version)\b/

@@ -14,7 +14,7 @@ import type { PacketAddresses, PathHop, PathPlace } from "../../protocol/request
 import type { Actor, Host } from "../../../core/sim/host.ts"
 import type { ActorId, EventId, HostId } from "../../../core/sim/types.ts"
 import type { HttpRequest } from "../../../machine/net/http.ts"
-import type { AuditedRequest } from "../../../teaching/why/audit.ts"
+import type { AuditedRequest } from "../../../teaching/diagnosis/facts/audit.ts"
 import { describeReply, describeRequest, type Reply } from "./payloads.ts"
 import { attachmentOf, placeOn, socketOwner, uplinkOf } from "./places.ts"
 import { routingHops, socketText, type HopDraft } from "./routing-hops.ts"

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from "vitest"
 import type { RequestPath } from "../../protocol/request-path.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { Laptop } from "../../../dev/testing/laptop.ts"
-import { runtimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
+import { runtimeFacts } from "../../../teaching/diagnosis/facts/runtime-facts.ts"
 import { PacketCapture } from "./packet-capture.ts"
 
 const pod = (name: string, node: string, container: string): string =>

@@ -1,5 +1,5 @@
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import { causesBehind } from "../../../teaching/why/not/leads.ts"
+import { causesBehind } from "../../../teaching/diagnosis/leads.ts"
 import { isGiven } from "../../../teaching/why/solution/typos.ts"
 import { readerOfKernel } from "../../../world/cluster/cluster-reader.ts"
 import type { Finding } from "../../../world/scenarios/findings/contract.ts"

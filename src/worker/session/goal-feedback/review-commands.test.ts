@@ -3,7 +3,7 @@ import { Table } from "../../../core/base/table.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { modifiedKey } from "../../../machine/terminal/permissions.ts"
-import type { ClusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
+import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { actionOf } from "../../fixtures/actions.ts"
 import { failedChange, failureOf, lastWritten, unusedFiles } from "./review-commands.ts"
 

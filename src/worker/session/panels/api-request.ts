@@ -2,7 +2,7 @@
 import { seconds } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import { auditedRequests, isRefused, type AuditedRequest } from "../../../teaching/why/audit.ts"
+import { auditedRequests, isRefused, type AuditedRequest } from "../../../teaching/diagnosis/facts/audit.ts"
 import { summaryOf, type SentRequest } from "../../paths/learners-requests.ts"
 
 const componentUser =

@@ -4,7 +4,7 @@ import type { Panel, PanelContent } from "../../../teaching/lessons/panels/contr
 import { boot, type HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
 import { readTopology, type Topology } from "../../../world/cluster/topology.ts"
 import { outcomeOf } from "../../fixtures/paths.ts"
-import { clusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
+import { clusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { viewHosts } from "../../observers/host-view.ts"
 import { requestsOfUsers } from "./api-request.ts"
 import { readPanel } from "./read-panel.ts"

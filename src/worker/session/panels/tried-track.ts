@@ -1,6 +1,6 @@
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { endOf, type Track } from "../../../teaching/path/contract.ts"
-import type { ClusterSnapshot } from "../../../teaching/why/not/snapshot.ts"
+import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
 import { tryCommands, type TriedCommand } from "../../../world/cluster/try-commands.ts"
 import { PacketCapture } from "../../observers/packets/packet-capture.ts"

@@ -1,6 +1,6 @@
 // Turns the stops of a run into findings.
 import { focusOf, type Gate, type Words } from "../../../teaching/path/contract.ts"
-import { words } from "../../../teaching/path/parts.ts"
+import { words } from "../../../teaching/diagnosis/evidence.ts"
 import type { Assumption } from "../../../teaching/resilience/assumptions/contract.ts"
 import { fieldIn } from "../../../teaching/resilience/assumptions/preparation.ts"
 import type { Finding } from "../../protocol/start-test.ts"

@@ -2,7 +2,7 @@
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { endOf, type Gate, type GateName, type PathSubject, type Track } from "../../../teaching/path/contract.ts"
-import { alone, cardOf, fact, unreached, words } from "../../../teaching/path/parts.ts"
+import { alone, cardOf, fact, unreached, words } from "../../../teaching/diagnosis/evidence.ts"
 import { workloadKinds } from "../../../teaching/path/pod/workload-tracks.ts"
 import { fieldIn } from "../../../teaching/resilience/assumptions/preparation.ts"
 import { kindOf, namespaceOf } from "../../../teaching/resilience/manifest.ts"

@@ -1,6 +1,6 @@
 import type { IService } from "kubernetes-models/v1"
-import { targetPortOn } from "../../../teaching/why/not/pods.ts"
-import type { RuntimeFacts } from "../../../teaching/why/not/runtime-facts.ts"
+import { targetPortOn } from "../../../teaching/diagnosis/facts/pods.ts"
+import type { RuntimeFacts } from "../../../teaching/diagnosis/facts/runtime-facts.ts"
 import type { Fact, GraphObject, ObjectGraph } from "../../protocol/diagram.ts"
 import type { Reference } from "./contract.ts"
 import { hasRoomForNote } from "./desired-state.ts"

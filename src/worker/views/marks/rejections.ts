@@ -2,7 +2,7 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { groupBy } from "../../../core/base/group.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import { decisionsIn } from "../../../teaching/why/not/snapshot.ts"
+import { decisionsIn } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import type { NodeRejection, RejectionReason } from "../../protocol/marks.ts"
 

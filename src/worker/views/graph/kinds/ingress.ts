@@ -1,7 +1,7 @@
 import type { IIngress } from "kubernetes-models/networking.k8s.io/v1"
 import type { IService } from "kubernetes-models/v1"
 import type { Served } from "../../../../core/api/meta.ts"
-import { backendsOf, missingPort } from "../../../../teaching/why/not/pods.ts"
+import { backendsOf, missingPort } from "../../../../teaching/diagnosis/facts/pods.ts"
 import type { Fact } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 

@@ -1,0 +1,73 @@
+import { builtinRegistry } from "../../../core/api/kinds/index.ts"
+import { conditionOf, nameOf, textAt } from "../../../core/base/json-path.ts"
+import type { Reason } from "../../why/contract.ts"
+import { componentOutage } from "./node/components.ts"
+import {
+  bounded,
+  isDeleting,
+  reason,
+  sinceOf,
+  type DiagnosisContext,
+  type Diagnosis,
+  type Subject,
+} from "../rule.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+
+/** The conditions in which the namespace controller reports failures. */
+const findings: readonly string[] = [
+  "NamespaceDeletionDiscoveryFailure",
+  "NamespaceDeletionGroupVersionParsingFailure",
+  "NamespaceDeletionContentFailure",
+]
+
+/** A namespace stuck in Terminating: the objects still in it, and what blocks their deletion. */
+export const namespaceDeletion: Diagnosis = {
+  kinds: ["Namespace"],
+  reasons(subject, ctx) {
+    if (!isDeleting(subject)) return []
+    const { key, name, object } = subject
+    const since = sinceOf(ctx, textAt(object, "metadata", "deletionTimestamp"))
+    const outage = componentOutage(ctx, "kube-controller-manager")
+    const left = contents(subject, ctx)
+    return [
+      ...(outage ? [outage] : []),
+      ...(left.length > 0
+        ? [
+            reason("not/namespace-holds", { name, count: left.length }, key, {
+              since,
+              reasons: bounded(left, ([eachKey, each]) => [
+                reason("not/remains", { name: nameOf(each), kind: textAt(each, "kind") }, eachKey, {
+                  reasons: ctx.blockersOf(eachKey),
+                }),
+              ]),
+            }),
+          ]
+        : []),
+      ...findings.flatMap((type): readonly Reason[] => {
+        const condition = conditionOf(object, type)
+        return textAt(condition, "status") === "True"
+          ? [
+              reason("not/namespace-failed", { name, message: textAt(condition, "message") }, key, {
+                since: sinceOf(ctx, textAt(condition, "lastTransitionTime")),
+              }),
+            ]
+          : []
+      }),
+      ...(left.length === 0 && !outage ? [reason("not/namespace-empty", { name }, key, { since })] : []),
+    ]
+  },
+}
+
+/** The objects in the namespace, except Events, each with its key. */
+function contents({ name }: Subject, ctx: DiagnosisContext): readonly (readonly [key: string, object: JsonObject])[] {
+  const builtIn = builtinRegistry.kinds
+    .filter(({ namespaced, view, verbs, kind }) => namespaced && !view && verbs.includes("delete") && kind !== "Event")
+    .map(({ plural }) => plural)
+  const custom = ctx
+    .list("customresourcedefinitions")
+    .filter((definition) => textAt(definition, "spec", "scope") === "Namespaced")
+    .map(nameOf)
+  return [...builtIn, ...custom].flatMap((plural) =>
+    ctx.list(plural, name).map((object) => [`${plural}/${name}/${nameOf(object)}`, object] as const),
+  )
+}
