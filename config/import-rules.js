@@ -92,7 +92,8 @@ const directions = [
           "worker/grading/sheets",
         ]),
         "^src/worker/session/(handle|start-worker|sandboxed-worker|visibility)\\.ts$",
-        "^src/teaching/why/(claims|contract)\\.ts$",
+        "^src/teaching/why/(contract|review/unused-work)\\.ts$",
+        "^src/teaching/diagnosis/(cause|phrases)\\.ts$",
         "^src/teaching/lessons/(assignments|code-blocks|check/shown-code|content|done-for|direction|parts|progress|realign|renames|wording|standing|step-ids|step-title|task-text|giveaways|contract|experiment-answer|expressions|lesson-state|recap|rewind|completion|unaided|versions|choices|runs|labs/folder|labs/pitfalls|labs/run-details|panels/contract|translation/catalog)\\.ts$",
         // A link or a draft is read before the engine has loaded. This needs only the YAML parser.
         "^src/teaching/lessons/pin-profile\\.ts$",

@@ -42,7 +42,11 @@ export const layers = {
     ["scenes"],
     ["experiments", "swarm"],
   ],
-  "src/teaching": [["answers", "why", "practice"], ["path"], ["lessons", "coach", "resilience"]],
+  "src/teaching": [
+    ["answers", "diagnosis", "practice"],
+    ["why", "path"],
+    ["lessons", "coach", "resilience"],
+  ],
   "src/worker": [
     ["protocol"],
     ["observers"],

@@ -3,25 +3,24 @@ import { textAt } from "../../src/core/base/json-path.ts"
 import { causesText, findingsText } from "../../src/messages/explanation-text.ts"
 import { textOf } from "../../src/messages/format.ts"
 import { pathText } from "../../src/messages/path-text.ts"
+import { diagnose } from "../../src/teaching/diagnosis/diagnose.ts"
+import { cardSnapshot, type ClusterSnapshot } from "../../src/teaching/diagnosis/facts/snapshot.ts"
+import { causesBehind } from "../../src/teaching/diagnosis/leads.ts"
 import { endOf, focusOf } from "../../src/teaching/path/contract.ts"
 import { objectPath } from "../../src/teaching/path/object-path.ts"
-import { claimsOf } from "../../src/teaching/why/claims.ts"
-import { diagnose } from "../../src/teaching/diagnosis/diagnose.ts"
-import { causesBehind } from "../../src/teaching/diagnosis/leads.ts"
-import { runtimeFacts } from "../../src/teaching/diagnosis/facts/runtime-facts.ts"
-import type { ClusterSnapshot } from "../../src/teaching/diagnosis/facts/snapshot.ts"
 import { snapshotOf } from "../../src/worker/fixtures/paths.ts"
 import type { Fact } from "../../src/worker/protocol/diagram.ts"
 import { viewGraph } from "../../src/worker/views/graph/graph.ts"
 import { ObjectTracker } from "../../src/worker/views/object-changes.ts"
-import { probeReader } from "../../src/worker/views/probes.ts"
 import type { HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
 import { etcdSnapshot } from "../../src/world/cluster/observe.ts"
 
 const systemNamespaces = ["kube-system", "kube-public", "kube-node-lease"]
 
 const factText = (fact: Fact | undefined): string =>
-  typeof fact === "object" ? textOf(`views>fact>${fact.say}`, fact.about) : (fact ?? "")
+  typeof fact === "object"
+    ? textOf(`views>fact>${fact.say}`, { ...fact.about, defaultValue: fact.template })
+    : (fact ?? "")
 
 /** Empty if there is no text. */
 export const entry = (label: string, text: string): readonly string[] =>
@@ -41,8 +40,9 @@ function stoppedPathText(key: string, snapshot: ClusterSnapshot): string {
 const feedbackText = (key: string, snapshot: ClusterSnapshot): string =>
   causesBehind([{ type: "object", key }], snapshot)
     .map((cause) => {
-      const named = claimsOf(cause).flatMap(({ field, object, value, command }) => [field, object, value, command])
-      return `${causesText([cause])}${named.length > 0 ? ` [${named.filter(Boolean).join(", ")}]` : ""}`
+      const { field, object, value, command } = cause.claim ?? {}
+      const named = [field, object, value, command].filter(Boolean).join(", ")
+      return causesText([cause]) + (named && ` [${named}]`)
     })
     .join("\n")
 
@@ -52,7 +52,7 @@ export function transcriptOf(cluster: HeadlessCluster): readonly string[] {
   const snapshot = snapshotOf(cluster)
   const objects = new ObjectTracker(kernel.setup.epochMicros)
   objects.replaceAll(etcdSnapshot(kernel)?.changes ?? [])
-  const graph = viewGraph(objects, systemNamespaces, {}, { runtime: runtimeFacts(kernel), probes: probeReader(kernel) })
+  const graph = viewGraph(objects, systemNamespaces, {}, { cluster: cardSnapshot(kernel) })
   const cards = new Map(graph.objects.map(({ key, problem }) => [key, factText(problem)]))
   const isDiagnosed = (key: string): boolean => {
     const object = objects.all.get(key)

@@ -1,5 +1,7 @@
 import type { Micros } from "../core/base/time.ts"
-import type { Reason, Explanation, Findings } from "../teaching/why/contract.ts"
+import type { Reason } from "../teaching/diagnosis/cause.ts"
+import type { Findings } from "../teaching/diagnosis/diagnose.ts"
+import type { Explanation } from "../teaching/why/contract.ts"
 import { lineText, textOf } from "./format.ts"
 
 /**
@@ -40,7 +42,7 @@ export function findingsText({ causes, blockers, notes, checked }: Findings): st
 export const causesText = (causes: readonly Reason[]): string =>
   causes
     .map((cause) =>
-      oneLine({ ...cause, tone: "normal" })
+      oneLine(cause)
         .trim()
         .replace(/(?<![.?!])$/, "."),
     )
@@ -50,10 +52,7 @@ const section = (title: string, reasons: readonly Reason[]): readonly string[] =
   reasons.length === 0 ? [] : [textOf(title), ...reasons.flatMap((each) => reasonLines(each, "  "))]
 
 function reasonLines(reason: Reason, indent: string): readonly string[] {
-  return [
-    `${indent}${oneLine({ ...reason, tone: "normal" })}`,
-    ...reason.reasons.flatMap((each) => reasonLines(each, `${indent}  `)),
-  ]
+  return [`${indent}${oneLine(reason)}`, ...reason.reasons.flatMap((each) => reasonLines(each, `${indent}  `))]
 }
 
 const oneLine = (message: Parameters<typeof lineText>[0]): string => lineText(message).replace(/\s*\n\s*/g, " ")

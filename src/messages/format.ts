@@ -1,4 +1,5 @@
 import i18next, { type TOptions } from "i18next"
+import type { Phrase } from "../teaching/diagnosis/phrases.ts"
 import type { Message } from "../teaching/why/message.ts"
 import type { en } from "./en.ts"
 
@@ -67,9 +68,9 @@ export const translateMessage: Text = (message, values) => {
 
 /**
  * Formats a line of the event log. `what` is its text, and `who` is the component that it is attributed to, or "". If
- * `say` is not a known key, the text is that key followed by the values.
+ * the line has no text of its own and `say` is not a known key, the text is that key followed by the values.
  */
-export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
+export function formatLine({ say, about, template }: Phrase): {
   readonly who: string
   readonly what: string
 } {
@@ -77,10 +78,11 @@ export function formatLine({ say, about }: Pick<Message, "say" | "about">): {
   const values = Object.fromEntries(Object.entries(about).map(([name, value]) => [name, toTimeOfDay(value)]))
   const whoKey = about["actor"] === "lesson" ? "app>lessonActor" : `noticed>${say}`
   const who = i18next.exists(whoKey, values) ? t(whoKey, values) : ""
-  return {
-    who,
-    what: i18next.exists(`line>${say}`, values) ? t(`line>${say}`, values) : [say, ...Object.values(values)].join(" "),
-  }
+  const isKnown = template !== undefined || i18next.exists(`line>${say}`, values)
+  const what = isKnown
+    ? t(`line>${say}`, { ...values, defaultValue: template })
+    : [say, ...Object.values(values)].join(" ")
+  return { who, what }
 }
 
 /** Shortens a timestamp to its time of day, as the cluster's clock shows it. */
@@ -91,7 +93,7 @@ const toTimeOfDay = (value: string | number): string | number =>
  * Formats a line of the event log as one string. It starts with the component or user that the line is attributed to,
  * if there is one.
  */
-export function lineText(line: Pick<Message, "say" | "about" | "tone">): string {
+export function lineText(line: Phrase & Partial<Pick<Message, "tone">>): string {
   const { who, what } = formatLine(line)
   if (who === "") return what
   return line.tone === "learner" ? `${who} ${what}` : `${who}: ${what}`

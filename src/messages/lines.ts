@@ -3,9 +3,7 @@ import { evidenceLines } from "./evidence.ts"
 import { explanationLines } from "./explanations.ts"
 import { faultLines } from "./fault-lines.ts"
 import { requestLines } from "./requests.ts"
-import { gatewayLines } from "./network.ts"
-import { whyNotLines } from "./why.ts"
-import { diagnosisLines } from "./diagnosis.ts"
+import { solutionLines } from "./solution.ts"
 
 /** The attributions of those `objectLines` that have one. The event log shows this name before the line. */
 const objectActors = {
@@ -212,7 +210,10 @@ export const noticed = {
   "link/heal": "You",
 } as const
 
-/** All event log lines and the sentences of "Why?" explanations, by the key that the simulation emits for them. */
+/**
+ * All event log lines and the sentences of "Why?" explanations, by the key that the simulation emits for them. The
+ * sentence of a cause is beside its rule, in `teaching/diagnosis/`.
+ */
 export const line = {
   ...topologyLines,
   ...trafficLines,
@@ -254,9 +255,7 @@ export const line = {
   "event/normal": "{{message}} ({{kind}} {{name}}, {{reason}})",
   "event/warning": "{{message}} ({{kind}} {{name}}, {{reason}})",
   ...evidenceLines,
-  ...whyNotLines,
-  ...diagnosisLines,
-  ...gatewayLines,
+  ...solutionLines,
   ...requestLines,
   ...explanationLines,
 } as const

@@ -1,14 +1,6 @@
-import {
-  endOf,
-  focusOf,
-  leadingTrack,
-  type Evidence,
-  type Fact,
-  type Gate,
-  type Path,
-  type Track,
-  type Words,
-} from "../teaching/path/contract.ts"
+import type { Evidence, Fact } from "../teaching/diagnosis/evidence.ts"
+import type { Words } from "../teaching/diagnosis/phrases.ts"
+import { endOf, focusOf, leadingTrack, type Gate, type Path, type Track } from "../teaching/path/contract.ts"
 import { addMessages, lineText, textOf } from "./format.ts"
 import { path, pathLines } from "./path.ts"
 import { requestPath } from "./request-path.ts"
@@ -24,7 +16,7 @@ export function wordsText(words: Words): string {
   if (typeof words === "string") return words
   const { say, about } = words
   if (say.startsWith("path/")) return textOf(`pathLine>${say}`, about)
-  return say.includes(">") ? textOf(say, about) : lineText({ say, about, tone: "normal" })
+  return say.includes(">") ? textOf(say, about) : lineText(words)
 }
 
 export const sentencesText = ({ sentences }: Gate): string =>

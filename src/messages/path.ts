@@ -1,4 +1,4 @@
-/** The words of paths that no diagnosis has. */
+/** The words of paths and of their evidence. A cause's own sentence is beside its rule. */
 export const pathLines = {
   // Sentences
   "path/answered": "{{server}} answers: {{answer}}.",
@@ -74,6 +74,7 @@ export const pathLines = {
   "path/node-passed_networkPlugin": "The kubelet reports no problem with the network plugin.",
   "path/node-passed_ready": "Node {{name}} is Ready.",
   "path/not-registered": "No kubelet has registered the Node {{name}}.",
+  "path/object-stored": "The API server has stored {{kind}} {{name}}.",
   "path/only-handshake": "The client sends no request after the TLS handshake, as when it rejects the certificate.",
   "path/other-protocol": "Port {{port}} of Service {{name}} is for {{own}}, but the request uses {{protocol}}.",
   "path/other-resolver": "The client asks {{server}} for {{host}}, but only cluster DNS knows that name.",
@@ -101,6 +102,9 @@ export const pathLines = {
     "NetworkPolicy {{policy}} isolates {{pod}}, and no rule lets this connection to {{other}} out.",
   "path/port-passed": "A server listens on port {{port}}.",
   "path/route-passed": "{{kind}} {{name}} has a rule for {{address}}.",
+  "path/rule-needs_header": "The rule of HTTPRoute {{route}} for {{path}} needs the header {{name}}: {{value}}.",
+  "path/rule-needs_method": "The rule of HTTPRoute {{route}} for {{path}} needs the method {{value}}.",
+  "path/rule-needs_query": "The rule of HTTPRoute {{route}} for {{path}} needs the query parameter {{name}}={{value}}.",
   "path/service-passed": "Service {{name}} accepts the connection.",
   "path/still-running": "Pod {{name}} is still running.",
 
@@ -161,6 +165,9 @@ export const pathLines = {
   "path/attached-to": "attached to",
   "path/backend": "backend",
   "path/bindings-for-user": "bindings for this user",
+  "path/condition_header": "header {{name}}",
+  "path/condition_method": "method",
+  "path/condition_query": "query parameter {{name}}",
   "path/default-limit": "default limit",
   "path/error": "error",
   "path/exit-code": "exit code",
@@ -205,6 +212,7 @@ export const pathLines = {
   // Values
   "path/accepts": "accepts the connection",
   "path/all-namespaces": "the whole cluster",
+  "path/another-value": "another value",
   "path/any": "any",
   "path/missing": "{{name}} does not exist",
   "path/no": "no",
@@ -254,6 +262,7 @@ export const path = {
     connection: "Connection",
     created: "Created",
     credentials: "Credentials",
+    effect: "Works",
     environment: "Environment",
     etcd: "etcd",
     image: "Image",

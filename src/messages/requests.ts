@@ -1,4 +1,4 @@
-/** The stages of a request in the API server, and why one refused it. */
+/** The stages of a request in the API server. */
 export const requestLines = {
   "request/user": "User {{user}}, in the groups {{groups}}.",
   "request/impersonated": "Impersonated by {{user}}.",
@@ -18,15 +18,4 @@ export const requestLines = {
   "request/encrypted": "Encrypted, and marked with its provider and key: {{detail}}",
   "request/undecryptable": "The encryption configuration has no key for the stored value: {{detail}}",
   "request/stored": "Written to etcd at revision {{revision}}.",
-  "not/refused-at": "The request by {{user}} to {{verb}} {{resource}} was refused at {{stage}}.",
-  "not/refused-by": "{{by}} refused the request, at {{stage}}.",
-  "not/no-grant": "No RoleBinding in {{namespace}} and no ClusterRoleBinding lets {{user}} {{verb}} {{resource}}.",
-  "not/no-grant_cluster": "No ClusterRoleBinding lets {{user}} {{verb}} {{resource}} at the cluster scope.",
-  "not/granted-since": "No binding allowed it at the time. {{binding}} does now.",
-  "not/role-missing": "{{binding}} refers to {{role}}, which does not exist.",
-  "not/other-namespace": "{{binding}} grants this only in the namespace {{namespace}}.",
-  "not/other-verbs": "{{role}}, granted by {{binding}}, allows only {{verbs}} on {{resource}}.",
-  "not/other-names": "{{role}}, granted by {{binding}}, allows this only for the {{resource}} named {{names}}.",
-  "not/other-group": '{{role}}, granted by {{binding}}, lists {{resource}} under another API group than "{{group}}".',
-  "not/other-subject": "{{binding}} grants this to {{subject}}, which is a different subject.",
 } as const

@@ -1,4 +1,11 @@
 // The interface's strings as a course translates them: one flat list, with the plural forms of its language.
+// Loading the rules defines the texts of their causes.
+import "../teaching/diagnosis/leads.ts"
+import "../teaching/why/review/machine-files.ts"
+import "../teaching/why/review/review.ts"
+import "../teaching/why/review/rollback.ts"
+import "../teaching/why/review/unused-work.ts"
+import { definedTexts } from "../teaching/diagnosis/phrases.ts"
 import { builder } from "./builder.ts"
 import { en } from "./en.ts"
 import { figure } from "./figure.ts"
@@ -21,8 +28,8 @@ const pluralSuffix = /_(zero|one|two|few|many|other)$/
 export function translatableMessages(pluralCategories: readonly string[]): ReadonlyMap<string, string> {
   const terms = Object.fromEntries(glossary.map(({ id, term, definition }) => [id, { term, definition }]))
   const { app, course, lesson, dock, time, handIn, line, noticed, ...rest } = en
-  const all = new Map(
-    flatten({
+  const all = new Map([
+    ...flatten({
       app,
       course,
       lesson,
@@ -41,7 +48,8 @@ export function translatableMessages(pluralCategories: readonly string[]): Reado
       builder,
       board,
     }),
-  )
+    ...definedTexts(),
+  ])
   return new Map(
     [...all].flatMap(([key, english]): readonly Entry[] => {
       const base = key.replace(pluralSuffix, "")

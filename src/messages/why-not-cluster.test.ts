@@ -1,10 +1,10 @@
 import { expect, test } from "vitest"
-import { viewHosts } from "../worker/observers/host-view.ts"
 import { minutes, seconds } from "../core/base/time.ts"
 import { deployments, Lab, nginx } from "../dev/testing/lab.ts"
-import type { Reason } from "../teaching/why/contract.ts"
-import { clusterSnapshot } from "../teaching/diagnosis/facts/snapshot.ts"
 import { blockersOf } from "../teaching/diagnosis/blockers.ts"
+import type { Reason } from "../teaching/diagnosis/cause.ts"
+import { clusterSnapshot } from "../teaching/diagnosis/facts/snapshot.ts"
+import { viewHosts } from "../worker/observers/host-view.ts"
 import { openCatalogue } from "./catalogue.ts"
 import { formatLine } from "./format.ts"
 

@@ -1,6 +1,7 @@
 // The mock engine's answers to "Why?" questions.
 import { seconds, type Micros } from "../../../src/core/base/time.ts"
-import type { Question, Reason, Sentence, Explanation } from "../../../src/teaching/why/contract.ts"
+import type { Reason } from "../../../src/teaching/diagnosis/cause.ts"
+import type { Explanation, Question, Sentence } from "../../../src/teaching/why/contract.ts"
 
 const defaults = { tone: "normal", interesting: true } as const
 const sentence = (

@@ -1,5 +1,6 @@
 // A gate's evidence as short lines, which do not depend on the wording of messages.
-import type { Evidence, Fact, Words } from "../../teaching/path/contract.ts"
+import type { Evidence, Fact } from "../../teaching/diagnosis/evidence.ts"
+import type { Words } from "../../teaching/diagnosis/phrases.ts"
 
 /** A message is given by its key. */
 export const keyText = (words: Words): string => (typeof words === "string" ? words : words.say.replace("path/", ""))

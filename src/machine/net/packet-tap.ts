@@ -10,6 +10,8 @@ import type { RoutingResult } from "./routing-result.ts"
 import type { LinkOutcome } from "./rules.ts"
 import type { OuterHeader, VxlanPeer } from "./vxlan-device.ts"
 
+import type { WebRequest } from "./web.ts"
+
 /** A request or datagram that a process is about to send. */
 export interface Departure {
   readonly flow: number
@@ -65,6 +67,8 @@ export interface ProxyDecision {
   readonly kind: "Ingress" | "HTTPRoute"
   readonly host: string
   readonly path: string
+  /** A rule of an HTTPRoute can also ask for a method, headers and query parameters. */
+  readonly request?: Pick<WebRequest, "path" | "method" | "host" | "agent" | "headers">
   /** An Ingress has its name here and a `namespace`. An HTTPRoute has "NAMESPACE/NAME". */
   readonly object?: string
   readonly namespace?: string

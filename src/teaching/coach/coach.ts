@@ -25,7 +25,9 @@ export function advise(command: CommandSituation, cluster: ClusterFacts | undefi
     return (
       firstOf(rules.whileRunning, command) ??
       firstOf(rules.whileDeleting, situation) ??
-      (command.phase === "waiting" ? firstOf(rules.whileWaiting, command) : undefined)
+      (command.phase === "waiting"
+        ? (firstOf(rules.whileBlocked, situation) ?? firstOf(rules.whileWaiting, command))
+        : undefined)
     )
   const given = givenIn(command).filter(({ host }) => host === command.host)
   if (given.some(({ fails, place }) => fails && place === "current")) return undefined

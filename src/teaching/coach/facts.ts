@@ -1,24 +1,26 @@
 // Reads what the rules need from a simulation, without changing it.
+import { laptop } from "../../commands/laptop/laptop.ts"
 import { builtinRegistry } from "../../core/api/kinds/index.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
-import { collectionKey } from "../../kubernetes/apiserver/resources.ts"
-import { isObject } from "../../core/base/json.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
-import { hasConsole } from "../../world/cluster/hosts.ts"
-import { servedUnder } from "../../world/cluster/observe.ts"
-import { resourcesIn } from "../../world/cluster/served.ts"
-import { laptop } from "../../commands/laptop/laptop.ts"
-import { absolute, normalizePath } from "../../machine/shell/index.ts"
+import { isObject } from "../../core/base/json.ts"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import type { Input } from "../../core/sim/recording.ts"
+import { collectionKey } from "../../kubernetes/apiserver/resources.ts"
+import { absolute, normalizePath } from "../../machine/shell/index.ts"
 import { programNames } from "../../machine/terminal/commands/index.ts"
 import { foldersOn } from "../../machine/terminal/files.ts"
 import type { TerminalState } from "../../machine/terminal/types.ts"
+import { hasConsole } from "../../world/cluster/hosts.ts"
+import { loadNodeMachine, loadWorkstation } from "../../world/cluster/node-machine.on-demand.ts"
+import { servedUnder } from "../../world/cluster/observe.ts"
+import { resourcesIn } from "../../world/cluster/served.ts"
+import { blockersOf } from "../diagnosis/blockers.ts"
+import { cardSnapshot } from "../diagnosis/facts/snapshot.ts"
 import { callsIn, commandsIn } from "./command-line.ts"
 import type { CoachQuestion, CommandReport } from "./contract.ts"
 import { unwrapped } from "./scripts.ts"
 import type { ClusterFacts, CommandSituation, Entered, MachineFacts } from "./situation.ts"
-import { loadNodeMachine, loadWorkstation } from "../../world/cluster/node-machine.on-demand.ts"
 
 const noCommand: CommandReport = { line: "", output: "", phase: "ended", directory: "/" }
 
@@ -89,7 +91,10 @@ function machineFacts(kernel: Kernel, { host: name, directory, shell, line }: Co
 }
 
 /** The facts that come from the cluster's objects and the machine's kubeconfig. */
-export function objectFacts(kernel: Kernel, machine: MachineFacts): Pick<ClusterFacts, "objects" | "namespace"> {
+export function objectFacts(
+  kernel: Kernel,
+  machine: MachineFacts,
+): Pick<ClusterFacts, "objects" | "blockersOf" | "namespace"> {
   const resources = resourcesIn(kernel)
   const value = readDocuments(machine.read(machine.kubeconfig.path) ?? "").documents[0]?.value
   const kubeconfig = value !== undefined && isObject(value) ? value : undefined
@@ -98,6 +103,7 @@ export function objectFacts(kernel: Kernel, machine: MachineFacts): Pick<Cluster
   const lists = new Map<string, ReturnType<typeof servedUnder>>()
   return {
     namespace: textAt(context, "context", "namespace") || "default",
+    blockersOf: (key) => blockersOf(key, cardSnapshot(kernel)),
     objects({ group, version, plural }) {
       const resource = resources.of({ apiGroup: group, apiVersion: version, resource: plural })
       if (!resource) return []

@@ -3,6 +3,7 @@ import type { Registry } from "../../core/api/registry.ts"
 import type { ResourceType } from "../../core/api/resource-type.ts"
 import type { Micros } from "../../core/base/time.ts"
 import type { Claim } from "../../world/scenarios/findings/claim.ts"
+import type { Reason } from "../diagnosis/cause.ts"
 import type { KubectlCall } from "./command-line.ts"
 import type { Advice, CoachQuestion, CommandReport, Fix, LessonReport } from "./contract.ts"
 
@@ -60,6 +61,8 @@ export interface Future {
 export interface ClusterFacts {
   /** The objects of a type in all namespaces. */
   readonly objects: (type: ResourceType) => readonly ApiObject[]
+  /** What keeps the object with this key from its desired state. */
+  readonly blockersOf: (key: string) => readonly Reason[]
   /** The namespace of the kubeconfig's context. */
   readonly namespace: string
   readonly isPaused: boolean

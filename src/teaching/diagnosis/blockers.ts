@@ -2,53 +2,12 @@ import { crdLifecycle } from "../../core/api/custom-resources/definition-lifecyc
 import { builtinRegistry } from "../../core/api/kinds/index.ts"
 import type { ApiObject } from "../../core/api/meta.ts"
 import { nameOf, textAt } from "../../core/base/json-path.ts"
-import type { Reason } from "../why/contract.ts"
-import { autoscaler } from "./rules/workload/autoscaler.ts"
-import { boundPod } from "./rules/pod/bound-pod.ts"
-import { awaitedNode, cloudNode, pendingLoadBalancer } from "./rules/node/cloud.ts"
-import { daemonSetPods, replicaSetPods } from "./rules/workload/controlled-pods.ts"
-import { deletion } from "./rules/deletion.ts"
-import { gatewayNotProgrammed, routeNotAccepted } from "./rules/network/gateway.ts"
-import { namespaceDeletion } from "./rules/namespace-deletion.ts"
-import { nodeNotReady } from "./rules/node/node-not-ready.ts"
-import { pendingPod } from "./rules/pod/pending-pod.ts"
-import { rollout } from "./rules/workload/rollout.ts"
-import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { serviceEndpoints } from "./rules/network/service-endpoints.ts"
-import type { DiagnosisContext, Diagnosis, Subject } from "./rule.ts"
-import { pendingClaim } from "./rules/storage/claims.ts"
-import { unsimulatedKind } from "./rules/unsimulated-kind.ts"
+import type { JsonObject } from "../../core/base/json.ts"
 import { gatewayGroup } from "../../kubernetes/addons/gateway/types.ts"
-import { ingressNotServed } from "./rules/network/ingress.ts"
-import { cronJobNotRunning, jobNotComplete } from "./rules/workload/jobs.ts"
-import { nodeHealth } from "./rules/node/node-health.ts"
-import { servicePorts } from "./rules/network/service-ports.ts"
-
-/** All diagnoses. An object's reasons are listed in this order. */
-const diagnoses: readonly Diagnosis[] = [
-  unsimulatedKind,
-  namespaceDeletion,
-  deletion,
-  nodeNotReady,
-  cloudNode,
-  nodeHealth,
-  pendingPod,
-  awaitedNode,
-  boundPod,
-  pendingClaim,
-  pendingLoadBalancer,
-  serviceEndpoints,
-  servicePorts,
-  ingressNotServed,
-  rollout,
-  autoscaler,
-  gatewayNotProgrammed,
-  routeNotAccepted,
-  replicaSetPods,
-  daemonSetPods,
-  jobNotComplete,
-  cronJobNotRunning,
-]
+import type { Reason } from "./cause.ts"
+import type { ClusterSnapshot } from "./facts/snapshot.ts"
+import type { DiagnosisContext, Rule, Subject } from "./rule.ts"
+import { rules } from "./rules/index.ts"
 
 /**
  * Finds what keeps an object from its desired state, from the current state alone. Empty if nothing does, or if the
@@ -57,25 +16,42 @@ const diagnoses: readonly Diagnosis[] = [
 export const blockersOf = (subject: string, snapshot: ClusterSnapshot): readonly Reason[] =>
   contextOf(snapshot).blockersOf(subject)
 
+/** It remembers what it has read and found, so it is valid for one moment only. */
 export function contextOf(snapshot: ClusterSnapshot): DiagnosisContext {
-  // Owners and dependents can wait for each other, so guard against cycles.
+  const lists = new Map<string, readonly JsonObject[]>()
+  const found = new Map<string, readonly Reason[]>()
+  // Owners and dependents can wait for each other. A result that was cut short by such a cycle is not remembered.
   const visiting = new Set<string>()
+  let cycles = 0
   const ctx: DiagnosisContext = {
     ...snapshot,
+    list(plural, namespace = "") {
+      const key = `${plural}/${namespace}`
+      const objects = lists.get(key) ?? snapshot.list(plural, namespace)
+      lists.set(key, objects)
+      return objects
+    },
     blockersOf(key) {
-      if (visiting.has(key)) return []
+      if (visiting.has(key)) {
+        cycles++
+        return []
+      }
+      const cyclesBefore = cycles
       visiting.add(key)
-      const found = subjectOf(key, snapshot)
-      const reasons = found ? diagnoses.flatMap((each) => (applies(each, found) ? each.reasons(found, ctx) : [])) : []
+      const reasons = found.get(key) ?? applyRules(subjectOf(key, snapshot), ctx)
       visiting.delete(key)
+      if (cycles === cyclesBefore) found.set(key, reasons)
       return reasons
     },
   }
   return ctx
 }
 
+const applyRules = (subject: Subject | undefined, ctx: DiagnosisContext): readonly Reason[] =>
+  subject ? rules.flatMap((rule) => (applies(rule, subject) ? rule.reasons(subject, ctx) : [])) : []
+
 /** A custom kind may have the name of a built-in one, and then has nothing else in common with it. */
-const applies = ({ kinds }: Diagnosis, { kind }: Subject): boolean =>
+const applies = ({ kinds }: Rule, { kind }: Subject): boolean =>
   kinds === "all" || (kinds.includes(kind.kind) && (!kind.defined || kind.group === gatewayGroup))
 
 export function subjectOf(key: string, snapshot: ClusterSnapshot): Subject | undefined {

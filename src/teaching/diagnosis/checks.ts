@@ -1,9 +1,28 @@
-import type { Check } from "../why/contract.ts"
-import type { Subject } from "./rule.ts"
 import { servicesOf } from "./facts/pods.ts"
-import { arePortsExamined } from "./rules/network/service-ports.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { hasUpstreams } from "./rules/network/upstreams.ts"
+import { hasUpstreams } from "./facts/upstreams.ts"
+import type { Subject } from "./rule.ts"
+import { arePortsExamined } from "./rules/network/service-ports.ts"
+
+/** Something that a diagnosis examines. */
+export type Check =
+  | "claim"
+  | "dns"
+  | "endpoints"
+  | "gateway"
+  | "ingress"
+  | "job"
+  | "jobs"
+  | "listening"
+  | "machine"
+  | "node"
+  | "paths"
+  | "pod"
+  | "replicas"
+  | "rollout"
+  | "route"
+  | "scaling"
+  | "upstreams"
 
 const workload: readonly Check[] = ["replicas", "upstreams", "paths"]
 

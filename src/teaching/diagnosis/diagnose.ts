@@ -1,16 +1,11 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { fromMap, matches } from "../../core/api/selectors.ts"
 import { conditionOf, nameOf, textAt } from "../../core/base/json-path.ts"
-import type { Findings, Reason } from "../why/contract.ts"
 import { contextOf, subjectOf } from "./blockers.ts"
-import { causesOf } from "./root-causes.ts"
-import { checksOf } from "./checks.ts"
-import { keyOf, reason, sinceOf, type DiagnosisContext, type Subject } from "./rule.ts"
-import { blockedEvictions, isCordoned } from "./rules/pod/disruption.ts"
-import { cronJobNotes } from "./rules/workload/jobs.ts"
-import { controlPlaneOutages, pressureOn } from "./rules/node/node-health.ts"
-import { forwardingOff, linkFaults, staleRules, unenforcedPolicy } from "./rules/node/node-network.ts"
-import { mixedImages, podNotes, refusalsOf } from "./rules/pod/pod-notes.ts"
+import { allReasons, defineCause, isCause, type Reason } from "./cause.ts"
+import { checksOf, type Check } from "./checks.ts"
 import {
+  dnsService,
   isLive,
   podKey,
   podsBehind,
@@ -22,11 +17,47 @@ import {
   workloadNameOf,
   type Service,
 } from "./facts/pods.ts"
-import { ingressRules, serviceNotes } from "./rules/network/service-notes.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { clusterDnsProblems, dnsService, upstreamProblems, upstreamsOf } from "./rules/network/upstreams.ts"
-import { fromMap, matches } from "../../core/api/selectors.ts"
+import { upstreamsOf } from "./facts/upstreams.ts"
+import { causesOf } from "./root-causes.ts"
+import { keyOf, sinceOf, type DiagnosisContext, type Subject } from "./rule.ts"
+import { upstreamProblems } from "./rules/network/calls.ts"
+import { clusterDnsProblems, dnsDown } from "./rules/network/dns.ts"
+import { ingressRules, serviceNotes } from "./rules/network/service-notes.ts"
+import { controlPlaneOutages, pressureOn } from "./rules/node/node-health.ts"
+import { forwardingOff, linkFaults, staleRules, unenforcedPolicy } from "./rules/node/node-network.ts"
 import { nodeNotReady } from "./rules/node/node-not-ready.ts"
+import { blockedEvictions, isCordoned } from "./rules/pod/disruption.ts"
+import { logLine } from "./rules/pod/logs.ts"
+import { mixedImages, podNotes, refusalsOf } from "./rules/pod/pod-notes.ts"
+import { cronJobNotes } from "./rules/workload/jobs.ts"
+import { withoutReplicas } from "./rules/workload/missing-pods.ts"
+import { whilePaused } from "./rules/workload/rollout.ts"
+
+const statusFrozen = defineCause("not/status-frozen", {
+  text: "The control plane cannot record changes, so the status of {{name}} may be out of date.",
+})
+const wasEvicted = defineCause("note/evicted", {
+  text: "The kubelet evicted {{pod}}: {{message}}",
+})
+const wasPreempted = defineCause("note/preempted", {
+  text: "The scheduler preempted {{pod}} for a Pod with a priority above {{priority}}.",
+})
+const cordoned = defineCause("note/cordoned", {
+  text: "{{name}} is cordoned, so no new Pods are scheduled there.",
+})
+
+/** What the current state shows about an object. */
+export interface Findings {
+  /** The root causes among `blockers`, in plain words. */
+  readonly causes: readonly Reason[]
+  /** What keeps it from its desired state, or from working. */
+  readonly blockers: readonly Reason[]
+  /** Facts that may explain a problem, but need not be faults. */
+  readonly notes: readonly Reason[]
+  /** What was examined. Without blockers, only this much is known to be well. */
+  readonly checked: readonly Check[]
+}
 
 export const noFindings: Findings = { causes: [], blockers: [], notes: [], checked: [] }
 
@@ -74,13 +105,13 @@ export function diagnose(key: string, snapshot: ClusterSnapshot): Findings {
     ...kindNotes(subject, ctx),
     ...outages,
   ])
-  return { causes: causesOf(blockers, notes, ctx), blockers, notes, checked: checksOf(subject, ctx) }
+  return { causes: causesOf(blockers, notes), blockers, notes, checked: checksOf(subject, ctx) }
 }
 
 /** Without etcd and an API server, an object keeps its last status whatever happens to it. */
 function frozenStatus({ key, name }: Subject, outages: readonly Reason[]): readonly Reason[] {
   const reasons = outages.filter(({ about }) => about["part"] === "etcd" || about["part"] === "kube-apiserver")
-  return reasons.length === 0 ? [] : [reason("not/status-frozen", { name }, key, { reasons })]
+  return reasons.length === 0 ? [] : [statusFrozen({ name }, key, { reasons })]
 }
 
 const servicesSelecting = (
@@ -132,7 +163,7 @@ const autoscalersOf = ({ kind, name, namespace }: Subject, ctx: DiagnosisContext
     .map(keyOf)
 
 function failingDnsPods(blockers: readonly Reason[], ctx: DiagnosisContext): readonly Pod[] {
-  const dns = blockers.some(({ say }) => say === "not/dns-down") ? serviceAt(ctx, dnsService) : undefined
+  const dns = blockers.some((each) => isCause(each, dnsDown)) ? serviceAt(ctx, dnsService) : undefined
   return dns ? selectedBy(ctx, dns).slice(0, podsMax) : []
 }
 
@@ -147,7 +178,7 @@ function evictions(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const evicted =
     subject.kind.kind === "Pod" ? undefined : podsBehind(subject, ctx).find(({ status }) => status.reason === "Evicted")
   return evicted
-    ? [reason("note/evicted", { pod: evicted.metadata.name, message: evicted.status.message ?? "" }, podKey(evicted))]
+    ? [wasEvicted({ pod: evicted.metadata.name, message: evicted.status.message ?? "" }, podKey(evicted))]
     : []
 }
 
@@ -160,20 +191,14 @@ function preemptions(pods: readonly Pod[], ctx: DiagnosisContext): readonly Reas
     .filter((event) => event["reason"] === "Preempted")
     .filter((event) => textAt(event, "involvedObject", "name").startsWith(`${workloadNameOf(pending)}-`))
     .map((event) =>
-      reason(
-        "note/preempted",
-        { pod: textAt(event, "involvedObject", "name"), priority: pending.spec.priority ?? 0 },
-        "",
-        {
-          since: sinceOf(ctx, textAt(event, "lastTimestamp"), textAt(event, "eventTime")),
-        },
-      ),
+      wasPreempted({ pod: textAt(event, "involvedObject", "name"), priority: pending.spec.priority ?? 0 }, "", {
+        since: sinceOf(ctx, textAt(event, "lastTimestamp"), textAt(event, "eventTime")),
+      }),
     )
 }
 
 function kindNotes(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
   const { kind, key, name, namespace, object } = subject
-  const { replicas, paused } = (object["spec"] ?? {}) as { readonly replicas?: number; readonly paused?: boolean }
   switch (kind.kind) {
     case "Ingress":
       return ingressRules(subject)
@@ -184,13 +209,10 @@ function kindNotes(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
     case "CronJob":
       return cronJobNotes(subject)
     case "Node":
-      return isCordoned(object) ? [reason("note/cordoned", { name: nameOf(object) }, key)] : []
+      return isCordoned(object) ? [cordoned({ name: nameOf(object) }, key)] : []
     case "Deployment":
     case "StatefulSet":
-      return [
-        ...(replicas === 0 ? [reason("not/scaled-to-zero", { kind: kind.kind, name }, key)] : []),
-        ...(paused ? [reason("not/paused", { name }, key)] : []),
-      ]
+      return [...withoutReplicas(object), ...whilePaused(subject)]
     default:
       return []
   }
@@ -198,12 +220,10 @@ function kindNotes(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
 
 /** Leaves out what `known` already says at any depth, and says once what holds for several replicas. */
 function distinct(known: readonly Reason[], more: readonly Reason[]): readonly Reason[] {
-  const identity = ({
-    say,
-    about: { pod: _pod, time: _time, from: _from, restarts: _restarts, ...about },
-  }: Reason): string => JSON.stringify([say, say === "note/log" ? about["container"] : about])
-  const all = (reasons: readonly Reason[]): readonly string[] =>
-    reasons.flatMap((each) => [identity(each), ...all(each.reasons)])
-  const listed = new Set(all(known))
-  return more.filter((each) => !listed.has(identity(each)) && listed.add(identity(each)))
+  function identity(each: Reason): string {
+    const { pod: _pod, time: _time, from: _from, restarts: _restarts, ...about } = each.about
+    return JSON.stringify([each.say, isCause(each, logLine) ? about["container"] : about])
+  }
+  const said = new Set(allReasons(known).map(identity))
+  return more.filter((each) => !said.has(identity(each)) && said.add(identity(each)))
 }

@@ -1,29 +1,52 @@
-// The pieces from which gates and their evidence are built.
-import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
-import type { JsonObject } from "../../core/base/json.ts"
-import { nameOf, textAt } from "../../core/base/json-path.ts"
-import { nearest } from "../../core/base/spelling.ts"
-import type { Labels } from "../../core/api/selectors.ts"
+// Evidence shows why a gate stops something, usually as two values that do not agree. These are its pieces.
 import { lastAppliedAnnotation } from "../../commands/kubectl/last-applied.ts"
-import type { Message } from "../why/message.ts"
-import {
-  endOf,
-  type Card,
-  type Evidence,
-  type Fact,
-  type Field,
-  type Gate,
-  type GateName,
-  type Row,
-  type Track,
-  type Words,
-} from "../path/contract.ts"
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import type { Labels } from "../../core/api/selectors.ts"
+import { nameOf, textAt } from "../../core/base/json-path.ts"
+import type { JsonObject } from "../../core/base/json.ts"
+import { nearest } from "../../core/base/spelling.ts"
+import { words, type Words } from "./phrases.ts"
 
-/** A line of `messages/path.ts`. */
-export const words = (key: string, about: Message["about"] = {}): Words => ({ say: `path/${key}`, about })
+export interface Evidence {
+  readonly cards: readonly [Card] | readonly [Card, Card]
+  readonly rows: readonly Row[]
+  /** What to change. */
+  readonly field?: Field | undefined
+  /** It shows the same on a real cluster. */
+  readonly command?: string | undefined
+}
 
-/** A diagnosis in its own words, without the reasons below it. */
-export const wordsOf = ({ say, about }: Pick<Message, "say" | "about">): Words => ({ say, about })
+export interface Card {
+  readonly kind: Words
+  readonly name: string
+}
+
+/** One value on each card that must agree, or a value on only one of them. */
+export interface Row {
+  readonly left?: Fact
+  readonly right?: Fact
+  readonly isWrong: boolean
+}
+
+export interface Fact {
+  readonly label: Words
+  readonly value: Words
+}
+
+export interface Field {
+  readonly kind: string
+  readonly name: string
+  /** "" for an object without one. */
+  readonly namespace: string
+  /** Such as "spec.template.spec.containers[web].image". An item of a list is given by its name or its index. */
+  readonly path: string
+  /** The manifest that was last applied, as JSON. It tells apart the files that have an object of this name. */
+  readonly applied?: string | undefined
+  /** Set if the object was refused, so that only a manifest can have the field. */
+  readonly isUnstored?: true
+  /** Its line, if the text that has it is known. */
+  readonly line?: number | undefined
+}
 
 export const notSet: Words = words("not-set")
 const none: Words = words("none")
@@ -90,22 +113,6 @@ export const kubectl = (words: string, namespace = ""): string =>
 
 export const describe = (object: JsonObject): string =>
   kubectl(`describe ${textAt(object, "kind").toLowerCase()} ${nameOf(object)}`, textAt(object, "metadata", "namespace"))
-
-export const unreached = (name: GateName): Gate => ({ name, state: "unreached", sentences: [] })
-
-/** Nothing is known about the gates after the first that was not passed. */
-export function upToEnd(gates: readonly Gate[]): readonly Gate[] {
-  const end = gates.findIndex(({ state }) => state !== "passed")
-  return gates.map((gate, i) => (end >= 0 && i > end ? unreached(gate.name) : gate))
-}
-
-const tracksMax = 4
-
-/** The tracks for which a path has room: those that have stopped, then those that wait. */
-export function leastAdvanced(tracks: readonly Track[]): readonly Track[] {
-  const progressOf = (track: Track): number => ["stopped", "waiting", undefined].indexOf(endOf(track)?.state)
-  return tracks.toSorted((a, b) => progressOf(a) - progressOf(b)).slice(0, tracksMax)
-}
 
 /** A reference, beside the object of that name in another namespace. Undefined if no namespace has one. */
 export function namesakeEvidence(

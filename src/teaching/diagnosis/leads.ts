@@ -1,23 +1,29 @@
 // What "Why?" can add to the finding of a failed check.
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import type { ApiObject } from "../../core/api/meta.ts"
 import type { Policy } from "../../core/api/rbac/policy.ts"
+import { fromMap, matches } from "../../core/api/selectors.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import { gatewayGroup } from "../../kubernetes/addons/gateway/types.ts"
 import { actionsOn, userNamed } from "../../world/scenarios/conditions/access.ts"
 import type { Lead } from "../../world/scenarios/findings/contract.ts"
-import type { Reason } from "../why/contract.ts"
 import { contextOf } from "./blockers.ts"
-import { causesOf } from "./root-causes.ts"
+import { isCause, type Reason } from "./cause.ts"
 import { diagnose } from "./diagnose.ts"
-import { keyOf, reason, type DiagnosisContext } from "./rule.ts"
-import { whyForbidden } from "./rules/access/forbidden.ts"
-import { controlPlaneOutages } from "./rules/node/node-health.ts"
-import { brokenTunnels, missingRoutes } from "./rules/node/node-network.ts"
 import { isServing, podKey, podsIn, serviceAt, serviceKey, type Service } from "./facts/pods.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { pathProblems, resolverProblems } from "./rules/network/upstreams.ts"
-import type { ApiObject } from "../../core/api/meta.ts"
-import { fromMap, matches } from "../../core/api/selectors.ts"
+import { causesOf } from "./root-causes.ts"
+import { keyOf, type DiagnosisContext } from "./rule.ts"
+import { whyForbidden } from "./rules/access/forbidden.ts"
+import { pathProblems } from "./rules/network/connections.ts"
+import { resolverProblems } from "./rules/network/dns.ts"
+import { noSuchNodePort, noSuchPodPort, noSuchServicePort } from "./rules/network/requested-port.ts"
+import { listedRules } from "./rules/network/service-notes.ts"
+import { controlPlaneOutages } from "./rules/node/node-health.ts"
+import { brokenTunnels, missingRoutes } from "./rules/node/node-network.ts"
+import { starting } from "./rules/pod/bound-pod.ts"
+import { nodeSelectorMismatch } from "./rules/pod/filters.ts"
+import { logLine } from "./rules/pod/logs.ts"
 
 type Request = Extract<Lead, { readonly type: "request" }>
 
@@ -34,7 +40,7 @@ export function causesBehind(leads: readonly Lead[], snapshot: ClusterSnapshot):
 }
 
 /** That a node selector rules out one node is its purpose, as long as it admits another that has a problem of its own. */
-function isIntendedPlacement({ say, subject }: Reason, all: readonly Reason[], ctx: DiagnosisContext): boolean {
+function isIntendedPlacement(cause: Reason, all: readonly Reason[], ctx: DiagnosisContext): boolean {
   const isNamedByPod = (key: string): boolean => {
     const labels = (ctx.object(key) as ApiObject | undefined)?.metadata.labels
     return podsIn(ctx).some(
@@ -42,8 +48,10 @@ function isIntendedPlacement({ say, subject }: Reason, all: readonly Reason[], c
     )
   }
   return (
-    say === "cause/node-selector" &&
-    all.some((other) => other.subject !== subject && other.subject.startsWith("nodes/") && isNamedByPod(other.subject))
+    isCause(cause, nodeSelectorMismatch) &&
+    all.some(
+      (other) => other.subject !== cause.subject && other.subject.startsWith("nodes/") && isNamedByPod(other.subject),
+    )
   )
 }
 
@@ -68,21 +76,6 @@ function follow(lead: Lead, ctx: DiagnosisContext): readonly Reason[] {
   }
 }
 
-/** The notes that point at a mistake. The others are often true of a healthy application too. */
-const tellingNotes: ReadonlySet<string> = new Set([
-  "not/paused",
-  "note/local-policy",
-  "note/loopback",
-  "note/mixed-images",
-  "note/newline",
-  "note/no-token",
-  "note/outdated",
-  "note/shadowed",
-])
-
-/** Reasons that are a program's own behaviour, which its log or a server that it calls may explain. */
-const programFailures: ReadonlySet<string> = new Set(["not/ended", "not/init", "cause/probe-unhealthy"])
-
 /**
  * What the object's Pods call can be broken for other reasons, such as a later task. So that counts only if it explains
  * a failing program, or a failed request (`isServer`) for which the object itself shows no reason.
@@ -90,19 +83,19 @@ const programFailures: ReadonlySet<string> = new Set(["not/ended", "not/init", "
 function objectCauses(key: string, ctx: DiagnosisContext, isServer = false): readonly Reason[] {
   const { blockers, notes } = diagnose(key, ctx)
   const rootsOf = (reasons: readonly Reason[]): readonly Reason[] => {
-    const causes = causesOf(reasons, notes, ctx)
-    return (causes.length > 0 ? causes : reasons).filter(({ say }) => say !== "not/starting")
+    const causes = causesOf(reasons, notes)
+    return (causes.length > 0 ? causes : reasons).filter((each) => !isCause(each, starting))
   }
-  const own = rootsOf([...ctx.blockersOf(key), ...blockers.filter(({ say }) => say.startsWith("not/autoscaler"))])
-  const isFailing = own.some(({ say }) => programFailures.has(say))
-  const log = isFailing ? notes.filter(({ say }) => say === "note/log") : []
+  const own = rootsOf([
+    ...ctx.blockersOf(key),
+    ...blockers.filter(({ subject }) => subject.startsWith("horizontalpodautoscalers/")),
+  ])
+  const isFailing = own.some(({ program }) => program === "fails")
+  const log = isFailing ? notes.filter((note) => isCause(note, logLine)) : []
   const looksFurther = isFailing ? log.length === 0 : isServer && own.length === 0
   // What the program has logged says more than its exit code.
   const roots = [...log, ...own, ...(looksFurther ? rootsOf(blockers) : [])]
-  return [
-    ...roots,
-    ...notes.filter(({ say }) => tellingNotes.has(say) || (roots.length === 0 && say === "note/ingress-rules")),
-  ]
+  return [...roots, ...notes.filter((note) => note.isTelling ?? (roots.length === 0 && isCause(note, listedRules)))]
 }
 
 const serverCauses = (key: string, ctx: DiagnosisContext): readonly Reason[] => objectCauses(key, ctx, true)
@@ -117,7 +110,7 @@ function podCauses(server: Pod, port: number, client: Pod | undefined, ctx: Diag
       ports: ports.join(", "),
       context: ports.length > 0 ? "others" : "",
     }
-    return [reason("not/pod-port", about, podKey(server))]
+    return [noSuchPodPort(about, podKey(server))]
   }
   const node = client?.spec.nodeName
   const path = node === undefined ? [] : [...missingRoutes(node, [server], ctx), ...brokenTunnels(node, [server], ctx)]
@@ -145,7 +138,7 @@ function requestCauses(request: Request, ctx: DiagnosisContext): readonly Reason
   const { metadata, spec = {} } = service
   const ports = (spec.ports ?? []).map((each) => each.port)
   if (spec.type !== "ExternalName" && spec.clusterIP !== "None" && !ports.includes(port))
-    return [reason("not/service-port", { name: metadata.name, port, ports: ports.join(", ") }, serviceKey(service))]
+    return [noSuchServicePort({ name: metadata.name, port, ports: ports.join(", ") }, serviceKey(service))]
   const isRouter =
     metadata.namespace === "ingress-nginx" ||
     ctx
@@ -175,7 +168,7 @@ function nodePortCauses(port: number, ctx: DiagnosisContext): readonly Reason[] 
   const owner = used.find(({ nodePort }) => nodePort === port)
   if (owner) return serverCauses(serviceKey(owner.service), ctx)
   const others = used.map(({ service, nodePort }) => `${nodePort} (${service.metadata.name})`).join(", ")
-  return [reason("not/no-node-port", { port, others, context: others && "others" }, "")]
+  return [noSuchNodePort({ port, others, context: others && "others" }, "")]
 }
 
 /** What is wrong with the Ingresses and HTTPRoutes that serve the requested host. */

@@ -1,19 +1,16 @@
 import { describe, expect, test } from "vitest"
-import { seconds } from "../../core/base/time.ts"
+import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { yamlObject } from "../../dev/testing/yaml-object.ts"
 import { missingImageError } from "../../machine/containers/runtime/errors.ts"
+import { contextOf } from "./blockers.ts"
+import { podCaseOf } from "./facts/pod-case.ts"
+import { snapshotOfObjects } from "./facts/snapshot.ts"
 import { causesOf } from "./root-causes.ts"
-import { reason } from "./rule.ts"
-import type { ClusterSnapshot } from "./facts/snapshot.ts"
+import { failedPull } from "./rules/pod/image.ts"
 
-const emptyCluster: ClusterSnapshot = {
-  now: seconds(0),
-  epochMicros: 0,
-  machines: [],
-  object: () => undefined,
-  list: () => [],
-  decision: () => undefined,
-  refusal: () => undefined,
-}
+const image = "registry.example/unauthorized/credentials:timeout"
+const pod = yamlObject("metadata: {name: web, namespace: shop}", `spec: {containers: [{name: web, image: "${image}"}]}`)
+const it = podCaseOf(pod as Pod, contextOf(snapshotOfObjects(new Map())))
 
 describe.each(["containerd", "cri-o", "docker"] as const)("a pull error of %s", (runtime) => {
   test.each([
@@ -23,8 +20,7 @@ describe.each(["containerd", "cri-o", "docker"] as const)("a pull error of %s", 
     ["bad credentials", "cause/pull-denied"],
     ["no registry", "cause/registry-down"],
   ] as const)("for %s means %s, whatever the image is called", (refusal, cause) => {
-    const image = "registry.example/unauthorized/credentials:timeout"
-    const blocker = reason("not/image", { image, message: missingImageError(runtime, image, refusal) }, "")
-    expect(causesOf([blocker], [], emptyCluster).map(({ say }) => say)).toEqual([cause])
+    const blocker = failedPull(it, missingImageError(runtime, image, refusal))
+    expect(causesOf([blocker], []).map(({ say }) => say)).toEqual([cause])
   })
 })

@@ -1,12 +1,22 @@
 import type { Kind } from "../../core/api/kind.ts"
 import { builtinRegistry } from "../../core/api/kinds/index.ts"
+import { controllerOf, type ApiObject } from "../../core/api/meta.ts"
+import { groupBy } from "../../core/base/group.ts"
 import { parseInstant } from "../../core/base/instant.ts"
+import { nameOf, textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
-import { listAt, nameOf, textAt } from "../../core/base/json-path.ts"
+import { derived } from "../../core/base/memo.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
-import type { Reason } from "../why/contract.ts"
-import type { Message } from "../why/message.ts"
+import { defineCause, type Reason } from "./cause.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
+
+const moreReasons = defineCause("not/more", {
+  text: {
+    one: "{{count}} more.",
+    other: "{{count}} more.",
+  },
+  role: "effect",
+})
 
 /** The object to diagnose. */
 export interface Subject {
@@ -19,11 +29,12 @@ export interface Subject {
 
 /** A cluster snapshot that can also diagnose other objects, without looping on cycles. */
 export interface DiagnosisContext extends ClusterSnapshot {
+  /** What the rules find about the object with this key. */
   blockersOf(key: string): readonly Reason[]
 }
 
-/** A pure check for one way in which objects of these kinds can miss their desired state. */
-export interface Diagnosis {
+/** A pure check for one way in which objects of these kinds can miss their desired state. `rules/index.ts` lists them. */
+export interface Rule {
   readonly kinds: readonly string[] | "all"
   reasons(subject: Subject, ctx: DiagnosisContext): readonly Reason[]
 }
@@ -31,19 +42,10 @@ export interface Diagnosis {
 /** The most reasons of one kind that are listed. A final reason counts the rest. */
 const listedMax = 25
 
-export function reason(
-  say: string,
-  about: Message["about"],
-  subject: string,
-  more: { readonly since?: Micros | undefined; readonly reasons?: readonly Reason[] } = {},
-): Reason {
-  return { say, about, subject, tone: "warning", interesting: false, since: more.since, reasons: more.reasons ?? [] }
-}
-
 /** Applies `each` to the first `listedMax` items. If there are more, a final reason gives their number. */
 export function bounded<T>(all: readonly T[], each: (item: T) => readonly Reason[]): readonly Reason[] {
   const shown = all.slice(0, listedMax).flatMap(each)
-  return all.length > listedMax ? [...shown, reason("not/more", { count: all.length - listedMax }, "")] : shown
+  return all.length > listedMax ? [...shown, moreReasons({ count: all.length - listedMax }, "")] : shown
 }
 
 /** Converts the first valid timestamp to simulated time. */
@@ -71,19 +73,20 @@ export function keyOf(object: JsonObject): string {
   return `${kind?.plural ?? textAt(object, "kind").toLowerCase()}/${namespace === "" ? "" : `${namespace}/`}${nameOf(object)}`
 }
 
+const byController = derived((objects: readonly JsonObject[]) =>
+  groupBy(objects, (object) => controllerOf(object as ApiObject)?.uid ?? ""),
+)
+
 /** The objects of a kind that the subject controls. */
-export function controlledBy(
+export const controlledBy = (
   ctx: ClusterSnapshot,
   plural: string,
   { namespace, object }: Pick<Subject, "namespace" | "object">,
-): readonly JsonObject[] {
-  const uid = textAt(object, "metadata", "uid")
-  return ctx
-    .list(plural, namespace)
-    .filter((each) =>
-      listAt(each, "metadata", "ownerReferences").some((owner) => owner["uid"] === uid && owner["controller"] === true),
-    )
-}
+): readonly JsonObject[] => byController(ctx.list(plural, namespace)).get(textAt(object, "metadata", "uid")) ?? []
+
+const byInvolvedObject = derived((events: readonly JsonObject[]) =>
+  groupBy(events, (event) => textAt(event, "involvedObject", "uid")),
+)
 
 export interface EventSummary {
   readonly reason: string
@@ -99,10 +102,8 @@ export function eventsOf(
   ctx: ClusterSnapshot,
   { object, namespace }: Pick<Subject, "object" | "namespace">,
 ): readonly EventSummary[] {
-  const uid = textAt(object, "metadata", "uid")
-  return ctx
-    .list("events", namespace === "" ? "default" : namespace)
-    .filter((event) => textAt(event, "involvedObject", "uid") === uid)
+  const events = byInvolvedObject(ctx.list("events", namespace === "" ? "default" : namespace))
+  return (events.get(textAt(object, "metadata", "uid")) ?? [])
     .map((event) => ({
       reason: textAt(event, "reason"),
       message: textAt(event, "message"),

@@ -1,45 +1,9 @@
 // A path answers "how far did it get, and why did it stop there?". Something passes named gates along a track, until
 // one of them stops it, usually because two values do not agree.
-import type { Message } from "../why/message.ts"
-
-/** A string is Kubernetes' own text, such as a name or a field. Anything else is a line of the message catalogue. */
-export type Words = string | Pick<Message, "say" | "about">
-
-/** The gates of each subject, in order. A track has only those that apply to it. */
-export const gatesBySubject = {
-  request: ["name", "balancer", "route", "service", "pods", "policy", "network", "port", "response"],
-  relay: ["localProxy", "apiServer", "service", "pod", "apiCall"],
-  api: [
-    "connection",
-    "authentication",
-    "authorization",
-    "mutation",
-    "validation",
-    "admission",
-    "budget",
-    "etcd",
-    "response",
-  ],
-  pod: [
-    "created",
-    "scheduled",
-    "kubelet",
-    "volumes",
-    "network",
-    "init",
-    "image",
-    "environment",
-    "running",
-    "ready",
-    "completed",
-  ],
-  node: ["machine", "runtime", "kubelet", "apiServer", "credentials", "registered", "networkPlugin", "ready"],
-  autoscaler: ["target", "metrics"],
-} as const
-
-/** A lesson names its own gates. */
-export type PathSubject = keyof typeof gatesBySubject | "lesson"
-export type GateName = (typeof gatesBySubject)[keyof typeof gatesBySubject][number] | `lesson:${string}`
+import type { Reason } from "../diagnosis/cause.ts"
+import type { Evidence } from "../diagnosis/evidence.ts"
+import type { GateName, PathSubject } from "../diagnosis/gates.ts"
+import type { Words } from "../diagnosis/phrases.ts"
 
 export interface Path {
   readonly tracks: readonly Track[]
@@ -66,52 +30,13 @@ export interface Gate {
   /** The same in a sentence or two. A gate that is not reached has none. */
   readonly sentences: readonly Words[]
   readonly evidence?: Evidence | undefined
+  /** The diagnosis that has ended the track here. */
+  readonly cause?: Pick<Reason, "subject" | "certainty" | "logsCommand"> | undefined
   /**
    * Set on a gate that has not stopped it but deserves a look, such as for a container that runs again after a crash,
    * and on a stop that may not happen on another cluster.
    */
   readonly isSuspect?: true
-}
-
-export interface Evidence {
-  readonly cards: readonly [Card] | readonly [Card, Card]
-  readonly rows: readonly Row[]
-  /** What to change. */
-  readonly field?: Field | undefined
-  /** It shows the same on a real cluster. */
-  readonly command?: string | undefined
-}
-
-export interface Card {
-  readonly kind: Words
-  readonly name: string
-}
-
-/** One value on each card that must agree, or a value on only one of them. */
-export interface Row {
-  readonly left?: Fact
-  readonly right?: Fact
-  readonly isWrong: boolean
-}
-
-export interface Fact {
-  readonly label: Words
-  readonly value: Words
-}
-
-export interface Field {
-  readonly kind: string
-  readonly name: string
-  /** "" for an object without one. */
-  readonly namespace: string
-  /** Such as "spec.template.spec.containers[web].image". An item of a list is given by its name or its index. */
-  readonly path: string
-  /** The manifest that was last applied, as JSON. It tells apart the files that have an object of this name. */
-  readonly applied?: string | undefined
-  /** Set if the object was refused, so that only a manifest can have the field. */
-  readonly isUnstored?: true
-  /** Its line, if the text that has it is known. */
-  readonly line?: number | undefined
 }
 
 /** The gate at which a track has stopped or waits. Undefined if it is complete. */

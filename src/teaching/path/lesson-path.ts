@@ -1,5 +1,6 @@
+import { words } from "../diagnosis/phrases.ts"
 import type { Gate, Path } from "./contract.ts"
-import { upToEnd, words } from "../diagnosis/evidence.ts"
+import { upToEnd } from "./tracks.ts"
 
 /** The path of a panel's own gates. Each row has a gate's name, and true, false or the sentence with which it stops. */
 export function lessonPath(rows: readonly (readonly (string | boolean)[])[]): Path {

@@ -1,20 +1,20 @@
 import { expect, test } from "vitest"
 import { lastAppliedAnnotation } from "../../commands/kubectl/last-applied.ts"
 import { objectWith } from "../../dev/testing/stored-cluster.ts"
-import { endOf, focusOf, leadingTrack, type Gate, type GateState, type Track } from "./contract.ts"
-import { lessonPath } from "./lesson-path.ts"
 import {
   describe,
   fact,
   fieldOf,
   kubectl,
-  leastAdvanced,
   listed,
   namesakeEvidence,
   ownLabels,
   requestCard,
-  words,
 } from "../diagnosis/evidence.ts"
+import { words } from "../diagnosis/phrases.ts"
+import { endOf, focusOf, leadingTrack, type Gate, type GateState, type Track } from "./contract.ts"
+import { lessonPath } from "./lesson-path.ts"
+import { leastAdvanced } from "./tracks.ts"
 
 /** Its gates are named by their index. */
 const track = (...states: (GateState | "suspect")[]): Track => ({

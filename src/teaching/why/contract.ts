@@ -1,5 +1,6 @@
 import type { Micros } from "../../core/base/time.ts"
 import type { Read } from "../../core/sim/types.ts"
+import type { Findings } from "../diagnosis/diagnose.ts"
 import type { Message } from "./message.ts"
 
 /** A "why?" question. Keys resemble API paths: "pods/default/web-5d7f-x2k", "nodes/node-2". */
@@ -31,48 +32,6 @@ export interface Chain {
   /** The message key of the question that the chain answers: "why>here", "why>placed", "why>state". */
   readonly titleKey: string
   readonly sentences: readonly Sentence[]
-}
-
-/**
- * Why an object is not in its desired state. Nested reasons explain this one: Service → endpoint → Pod → container →
- * image.
- */
-export interface Reason extends Message {
-  /** When the problem started, if known. The page offers to rewind to that time. */
-  readonly since: Micros | undefined
-  readonly reasons: readonly Reason[]
-}
-
-/** Something that a diagnosis examines. */
-export type Check =
-  | "claim"
-  | "dns"
-  | "endpoints"
-  | "gateway"
-  | "ingress"
-  | "job"
-  | "jobs"
-  | "listening"
-  | "machine"
-  | "node"
-  | "paths"
-  | "pod"
-  | "replicas"
-  | "rollout"
-  | "route"
-  | "scaling"
-  | "upstreams"
-
-/** What the current state shows about an object. */
-export interface Findings {
-  /** The root causes among `blockers`, in plain words. */
-  readonly causes: readonly Reason[]
-  /** What keeps it from its desired state, or from working. */
-  readonly blockers: readonly Reason[]
-  /** Facts that may explain a problem, but need not be faults. */
-  readonly notes: readonly Reason[]
-  /** What was examined. Without blockers, only this much is known to be well. */
-  readonly checked: readonly Check[]
 }
 
 export interface Explanation extends Findings {

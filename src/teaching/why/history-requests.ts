@@ -1,9 +1,9 @@
 import type { Micros } from "../../core/base/time.ts"
-import type { ScenarioRunView } from "../../world/scenarios/view.ts"
 import type { Trace } from "../../core/sim/causes.ts"
 import type { Input } from "../../core/sim/recording.ts"
 import type { EventId } from "../../core/sim/types.ts"
-import type { Findings } from "./contract.ts"
+import type { ScenarioRunView } from "../../world/scenarios/view.ts"
+import type { Findings } from "../diagnosis/diagnose.ts"
 import type { Change } from "./ledger.ts"
 
 /**

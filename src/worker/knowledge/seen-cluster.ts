@@ -1,12 +1,17 @@
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
-import { systemNamespaces } from "../../core/base/addons.ts"
+import { controllerOf } from "../../core/api/meta.ts"
 import { fromMap, matches, type Labels } from "../../core/api/selectors.ts"
+import { systemNamespaces } from "../../core/base/addons.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { seconds, type Micros } from "../../core/base/time.ts"
+import { contextOf } from "../../teaching/diagnosis/blockers.ts"
+import { snapshotOfObjects } from "../../teaching/diagnosis/facts/snapshot.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
 import { storedKey } from "../../world/cluster/etcd-keys.ts"
 import type { Fact, GraphEdge, GraphObject, ObjectGraph } from "../protocol/diagram.ts"
 import type { Seen } from "../protocol/knowledge.ts"
 import type { NodeView, PodView, ResourceView } from "../protocol/protocol.ts"
+import { diagnosed } from "../views/graph/diagnosed.ts"
 import { describeObject, drawnKindOf, othersMax, podsMax } from "../views/graph/graph.ts"
 import { ObjectIndex, pluralOf } from "../views/graph/object-index.ts"
 import { viewNode } from "../views/node-view.ts"
@@ -14,7 +19,6 @@ import { ObjectTracker } from "../views/object-changes.ts"
 import { viewPod } from "../views/pod-view.ts"
 import { nodeOfRow, podOfRow, readyCount, resourceOfRow } from "./row-views.ts"
 import type { Sighting } from "./sightings.ts"
-import { controllerOf } from "../../core/api/meta.ts"
 
 export const staleAfter = seconds(30)
 
@@ -43,6 +47,19 @@ const ownFacts: ReadonlySet<string> = new Set([
 ])
 const ownFact = (fact: Fact | undefined): Fact | undefined =>
   typeof fact === "object" && !ownFacts.has(fact.say) ? undefined : fact
+
+/** One object, so that a diagnosis uses nothing that the learner has not seen. A Pod's node is taken to exist. */
+function alone(key: string, { all }: ObjectIndex): DiagnosisContext {
+  const object = (all.get(key) ?? {}) as JsonObject
+  return contextOf(
+    snapshotOfObjects(
+      new Map([
+        [key, object],
+        [`nodes/${textAt(object, "spec", "nodeName")}`, {}],
+      ]),
+    ),
+  )
+}
 
 const isSystem = (namespace = ""): boolean => systemNamespaces.includes(namespace)
 
@@ -151,7 +168,7 @@ export class SeenCluster {
     const kind = drawnKindOf(key)
     const described = isWhole ? describeObject(key, this.#whole, whole) : undefined
     if (!view?.seen || !kind) return undefined
-    const current = isCurrent(sighting) ? described?.object : undefined
+    const current = isCurrent(sighting) && described ? diagnosed(described.object, alone(key, whole)) : undefined
     const owner = all.ownerKey(object)
     const selected = this.#selectedBy(sighting)
     const isController = kind.role === "workload" || kind.role === "revision"

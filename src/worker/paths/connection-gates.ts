@@ -1,9 +1,8 @@
 // The gates of one connection, from the hops that were recorded. The present state only explains a recorded stop.
 import { coversAddress } from "../../core/base/cidr.ts"
-import { serviceCidr } from "../../kubernetes/apiserver/services/ranges.ts"
 import { textAt } from "../../core/base/json-path.ts"
-import type { Evidence, Gate } from "../../teaching/path/contract.ts"
-import { machineEvidence } from "../../teaching/path/node-track.ts"
+import { serviceCidr } from "../../kubernetes/apiserver/services/ranges.ts"
+import type { Reason } from "../../teaching/diagnosis/cause.ts"
 import {
   alone,
   cardOf,
@@ -12,19 +11,30 @@ import {
   kubectl,
   listed,
   pair,
-  unreached,
   requestCard,
   scopeCard,
   showOpenPorts,
-  words,
-  wordsOf,
+  type Evidence,
 } from "../../teaching/diagnosis/evidence.ts"
-import { openPorts, podsGate, portGate, serviceGate } from "../../teaching/path/service/service-gates.ts"
-import type { Reason } from "../../teaching/why/contract.ts"
-import { manualEndpointsEvidence } from "../../teaching/path/service/manual-endpoints.ts"
-import { reason, type DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import {
+  podKey,
+  selectedBy,
+  serviceAt,
+  serviceKey,
+  targetPortOn,
+  type Service,
+} from "../../teaching/diagnosis/facts/pods.ts"
+import { words, wordsOf } from "../../teaching/diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { noSuchNodePort, noSuchPodPort } from "../../teaching/diagnosis/rules/network/requested-port.ts"
+import { openPorts } from "../../teaching/diagnosis/rules/network/service-evidence.ts"
+import { localPolicy } from "../../teaching/diagnosis/rules/network/service-notes.ts"
+import { machineEvidence } from "../../teaching/diagnosis/rules/node/machine-evidence.ts"
 import { staleRules } from "../../teaching/diagnosis/rules/node/node-network.ts"
-import { selectedBy, serviceAt, serviceKey, targetPortOn, type Service } from "../../teaching/diagnosis/facts/pods.ts"
+import type { Gate } from "../../teaching/path/contract.ts"
+import { manualEndpointsEvidence } from "../../teaching/path/service/manual-endpoints.ts"
+import { podsGate, portGate, serviceGate } from "../../teaching/path/service/service-gates.ts"
+import { unreached } from "../../teaching/path/tracks.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import type { PathHop } from "../protocol/request-path.ts"
 import { destinationAfter, failedHop, hopsOf, hopWords, podAt, policyGateOf, stoppedEarlier } from "./sent.ts"
@@ -171,7 +181,7 @@ function noLocalEndpoint(service: Service, { place: { host } }: PathHop, ctx: Di
     name: "pods",
     state: "stopped",
     word: words("dropped"),
-    sentences: [{ say: "note/local-policy", about }],
+    sentences: [wordsOf(localPolicy(about, serviceKey(service)))],
     evidence,
   }
 }
@@ -184,7 +194,7 @@ function nodePortGates(trace: ConnectionTrace, ctx: DiagnosisContext): readonly 
   const inUse = (ctx.list("services") as readonly Service[]).flatMap(
     ({ spec }) => spec?.ports?.flatMap(({ nodePort }) => nodePort ?? []) ?? [],
   )
-  const cause = { say: "not/no-node-port", about: { port } }
+  const cause = wordsOf(noSuchNodePort({ port }, ""))
   if (inUse.includes(port)) return [stoppedEarlier("service", words("refused"), cause)]
   const cards = [requestCard, scopeCard()] as const
   const evidence = {
@@ -234,7 +244,7 @@ function networkGate(hop: PathHop, causes: readonly Reason[], ctx: DiagnosisCont
   const { kind, place, rules, about } = hop
   const host = textAt(about, "host") || place.host
   const evidence: Evidence | undefined = kind.startsWith("host")
-    ? machineEvidence(host, reason("not/machine", { context: "down" }, ""), ctx)
+    ? machineEvidence(host, "machine", ctx)
     : rules[0] === undefined
       ? undefined
       : {
@@ -289,7 +299,7 @@ function socketGate(trace: ConnectionTrace, backend: Backend | undefined, ctx: D
   const hint = headless ? [words("headless", { name: headless.metadata.name })] : []
   return {
     ...refused,
-    sentences: [{ say: "not/pod-port", about: { name: pod.metadata.name, port } }, ...hint],
+    sentences: [wordsOf(noSuchPodPort({ name: pod.metadata.name, port }, podKey(pod))), ...hint],
     evidence,
   }
 }

@@ -1,6 +1,8 @@
 // The gates of a request that an Ingress controller or a Gateway has received. Its own connection to a Pod continues them.
+import { nameOf } from "../../core/base/json-path.ts"
+import { nearest } from "../../core/base/spelling.ts"
+import { conditionsOf, type MatchCondition } from "../../machine/containers/programs/gateway/routing.ts"
 import type { ProxyDecision } from "../../machine/net/packet-tap.ts"
-import type { Evidence, Gate } from "../../teaching/path/contract.ts"
 import {
   cardOf,
   describe,
@@ -9,12 +11,15 @@ import {
   kubectl,
   listed,
   pair,
-  unreached,
-  upToEnd,
   requestCard,
   scopeCard,
-  words,
+  type Evidence,
+  type Row,
 } from "../../teaching/diagnosis/evidence.ts"
+import { selectedBy, serviceAt } from "../../teaching/diagnosis/facts/pods.ts"
+import { words } from "../../teaching/diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import type { Gate } from "../../teaching/path/contract.ts"
 import {
   allRules,
   gatesBehind,
@@ -22,9 +27,7 @@ import {
   unservedRoute,
   type RouteRule,
 } from "../../teaching/path/service/routes.ts"
-import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
-import { selectedBy, serviceAt } from "../../teaching/diagnosis/facts/pods.ts"
-import { nearest } from "../../core/base/spelling.ts"
+import { unreached, upToEnd } from "../../teaching/path/tracks.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import { deliveryGates, podChosen } from "./connection-gates.ts"
 import { stoppedEarlier } from "./sent.ts"
@@ -33,10 +36,26 @@ const hasHost = ({ host }: RouteRule, asked: string): boolean =>
   host === "" || host === asked || (host.startsWith("*.") && asked.endsWith(host.slice(1)))
 
 /** Only to choose the rule that is shown. Whether one has matched is the proxy's own decision. */
-const hasPath = ({ path, pathType }: RouteRule, asked: string): boolean =>
-  pathType === "Exact" ? path === asked : `${asked}/`.startsWith(`${path.replace(/\/$/, "")}/`)
+function hasPath({ path, pathType }: RouteRule, target: string): boolean {
+  const asked = target.replace(/\?.*/, "")
+  return pathType === "Exact" ? path === asked : `${asked}/`.startsWith(`${path.replace(/\/$/, "")}/`)
+}
 
-function comparison(rule: RouteRule, others: readonly RouteRule[], { host, path }: ProxyDecision): Evidence {
+const conditionsIn = ({ match }: RouteRule, { request }: ProxyDecision): readonly MatchCondition[] =>
+  match && request ? conditionsOf(match, request) : []
+
+const unmetIn = (rule: RouteRule, decision: ProxyDecision): readonly MatchCondition[] =>
+  conditionsIn(rule, decision).filter(({ isMet }) => !isMet)
+
+function conditionRow({ type, name, wanted, sent, isMet }: MatchCondition): Row {
+  const label = words("condition", { context: type, name })
+  // A header that is not the one asked for may be a credential.
+  const shown = type === "header" && /auth|cookie|token|key|secret/i.test(name) && sent ? words("another-value") : sent
+  return pair(fact(label, isMet ? wanted : shown), fact(label, wanted), isMet)
+}
+
+function comparison(rule: RouteRule, others: readonly RouteRule[], decision: ProxyDecision): Evidence {
+  const { host, path } = decision
   const [isHost, isPath] = [hasHost(rule, host), hasPath(rule, path)]
   const paths = others
     .filter((each) => each.key === rule.key && each.host === rule.host)
@@ -45,13 +64,16 @@ function comparison(rule: RouteRule, others: readonly RouteRule[], { host, path 
   const pathField = isTooExact
     ? rule.fields.path.replace(/path$/, "pathType").replace(/value$/, "type")
     : rule.fields.path
+  const [unmet] = isPath ? unmetIn(rule, decision) : []
+  const conditionField = unmet && rule.fields.path.replace(/path\.value$/, unmet.field)
   return {
     cards: [requestCard, cardOf(rule.route)],
     rows: [
       pair(fact("host", host), fact("host", rule.host || words("any")), isHost),
       pair(fact("path", path), fact("path", isPath ? rule.path : listed(paths)), isPath),
+      ...conditionsIn(rule, decision).map(conditionRow),
     ],
-    field: fieldOf(rule.route, isHost ? pathField : rule.fields.host),
+    field: fieldOf(rule.route, isHost ? (conditionField ?? pathField) : rule.fields.host),
     command: describe(rule.route),
   }
 }
@@ -61,10 +83,17 @@ function unmatched(decision: ProxyDecision, rules: readonly RouteRule[], ctx: Di
   const then = { say: "requestPath>hop>proxyNoRule>text", about: { kind, host, path } }
   const stopped = { name: "route", state: "stopped", word: "404" } as const
   const ofHost = rules.filter((rule) => hasHost(rule, host))
-  const matching = ofHost.find((rule) => hasPath(rule, path))
+  const [matching] = ofHost
+    .filter((rule) => hasPath(rule, path))
+    .toSorted((a, b) => unmetIn(a, decision).length - unmetIn(b, decision).length)
   if (matching) {
     const unserved = unservedRoute(matching, ctx)
-    return unserved ? { ...unserved, word: "404" } : stoppedEarlier("route", "404", then)
+    if (unserved) return { ...unserved, word: "404" }
+    const [unmet] = unmetIn(matching, decision)
+    if (!unmet) return stoppedEarlier("route", "404", then)
+    const about = { route: nameOf(matching.route), path: matching.path, name: unmet.name, value: unmet.wanted }
+    const sentences = [words("rule-needs", { ...about, context: unmet.type })]
+    return { ...stopped, sentences, evidence: comparison(matching, rules, decision) }
   }
   const similar = nearest(
     host,
@@ -111,6 +140,7 @@ export function proxyGates(
   const own = rules
     .filter(({ key }) => key.endsWith(`/${namespace === undefined ? object : `${namespace}/${object}`}`))
     .filter((rule) => hasHost(rule, host) && (rule.service.name === service || hasPath(rule, path)))
+    .filter((rule) => unmetIn(rule, decision).length === 0)
     .toSorted((a, b) => Number(hasPath(b, path)) - Number(hasPath(a, path)) || b.path.length - a.path.length)
   const status = trace.reply?.result ?? ""
   const isUnserved = !upstream && status.startsWith("5")

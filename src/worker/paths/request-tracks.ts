@@ -1,21 +1,14 @@
-import type { Gate, Track } from "../../teaching/path/contract.ts"
-import {
-  alone,
-  cardOf,
-  fact,
-  kubectl,
-  pair,
-  requestCard,
-  unreached,
-  upToEnd,
-  words,
-  wordsOf,
-} from "../../teaching/diagnosis/evidence.ts"
-import { allRules } from "../../teaching/path/service/routes.ts"
 import { contextOf } from "../../teaching/diagnosis/blockers.ts"
-import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
-import { lastErrorIn } from "../../teaching/diagnosis/rules/pod/pod-notes.ts"
+import { isCause } from "../../teaching/diagnosis/cause.ts"
+import { alone, cardOf, fact, kubectl, pair, requestCard } from "../../teaching/diagnosis/evidence.ts"
 import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { words, wordsOf } from "../../teaching/diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import { unusableCertificate } from "../../teaching/diagnosis/rules/network/ingress.ts"
+import { lastErrorIn } from "../../teaching/diagnosis/rules/pod/logs.ts"
+import type { Gate, Track } from "../../teaching/path/contract.ts"
+import { allRules } from "../../teaching/path/service/routes.ts"
+import { unreached, upToEnd } from "../../teaching/path/tracks.ts"
 import type { CapturedRequest } from "../observers/packets/captured-request.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import { describeRequest, dnsQueryIn, isTlsHello } from "../observers/packets/payloads.ts"
@@ -106,7 +99,7 @@ function handshakeGate({ departure, reply, serverPlace }: ConnectionTrace, ctx: 
   }
   const { serverName } = departure.payload as { readonly serverName: string }
   const routes = allRules("Ingress", ctx).filter(({ host }) => host === serverName)
-  const cause = routes.flatMap(({ key }) => ctx.blockersOf(key)).find(({ say }) => say === "not/tls")
+  const cause = routes.flatMap(({ key }) => ctx.blockersOf(key)).find((each) => isCause(each, unusableCertificate))
   return {
     name: "response",
     state: "stopped",

@@ -1,11 +1,12 @@
 // Reads what was recorded about one connection.
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
 import type { Endpoint } from "../../machine/net/host-network.ts"
-import type { Gate, GateName, Words } from "../../teaching/path/contract.ts"
-import { words } from "../../teaching/diagnosis/evidence.ts"
-import { policyGate } from "../../teaching/path/service/policy.ts"
-import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
 import { isLive, podsIn } from "../../teaching/diagnosis/facts/pods.ts"
+import type { GateName } from "../../teaching/diagnosis/gates.ts"
+import { words, type Words } from "../../teaching/diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../teaching/diagnosis/rule.ts"
+import type { Gate } from "../../teaching/path/contract.ts"
+import { policyGate } from "../../teaching/path/service/policy.ts"
 import { ConnectionTrace } from "../observers/packets/connection-trace.ts"
 import type { PathHop } from "../protocol/request-path.ts"
 

@@ -1,12 +1,12 @@
 // A request's gates are explained from the present cluster. These functions allow for what has happened since it was sent.
-import { builtinRegistry } from "../../core/api/kinds/index.ts"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { builtinRegistry } from "../../core/api/kinds/index.ts"
 import { listAt, textAt } from "../../core/base/json-path.ts"
 import type { Micros } from "../../core/base/time.ts"
-import type { Gate } from "../../teaching/path/contract.ts"
-import { words } from "../../teaching/diagnosis/evidence.ts"
-import { sinceOf } from "../../teaching/diagnosis/rule.ts"
 import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { words } from "../../teaching/diagnosis/phrases.ts"
+import { sinceOf } from "../../teaching/diagnosis/rule.ts"
+import type { Gate } from "../../teaching/path/contract.ts"
 
 /** The cluster with a request's client as it was then. That of `kubectl run --rm` is gone before its path is opened. */
 export function withClient(snapshot: ClusterSnapshot, client: Pod | undefined): ClusterSnapshot {

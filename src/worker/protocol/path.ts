@@ -1,19 +1,14 @@
 import type { Path } from "../../teaching/path/contract.ts"
 
+export type { Card, Evidence, Fact, Field } from "../../teaching/diagnosis/evidence.ts"
+export { gatesBySubject, type GateName, type PathSubject } from "../../teaching/diagnosis/gates.ts"
 export {
   endOf,
   focusOf,
-  gatesBySubject,
   leadingTrack,
-  type Card,
-  type Evidence,
-  type Fact,
-  type Field,
   type Gate,
-  type GateName,
   type GateState,
   type Path,
-  type PathSubject,
   type Track,
 } from "../../teaching/path/contract.ts"
 

@@ -1,12 +1,12 @@
 import { expect, it } from "vitest"
-import { viewHosts } from "../observers/host-view.ts"
-import { openCatalogue } from "../../messages/catalogue.ts"
-import { formatLine } from "../../messages/format.ts"
 import { actorId, outside, type Body } from "../../core/sim/types.ts"
 import { Laptop } from "../../dev/testing/laptop.ts"
-import type { Reason } from "../../teaching/why/contract.ts"
-import { clusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { openCatalogue } from "../../messages/catalogue.ts"
+import { formatLine } from "../../messages/format.ts"
 import { blockersOf } from "../../teaching/diagnosis/blockers.ts"
+import type { Reason } from "../../teaching/diagnosis/cause.ts"
+import { clusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { viewHosts } from "../observers/host-view.ts"
 
 openCatalogue()
 

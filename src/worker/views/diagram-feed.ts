@@ -1,38 +1,37 @@
-import { deliveryFacts } from "./graph/delivery.ts"
 import type { Pod } from "../../core/api/kinds/core/pod/types.ts"
+import { seconds } from "../../core/base/time.ts"
+import type { Kernel } from "../../core/sim/kernel.ts"
+import { apiSnapshot, cardSnapshot, type ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { readerOfKernel } from "../../world/cluster/cluster-reader.ts"
+import { tablesIn } from "../../world/cluster/service-rules.ts"
+import type { EventFeed } from "../history/event-feed.ts"
 import type { History } from "../history/history.ts"
 import { removedWorkers } from "../observers/host-view.ts"
 import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
+import { failedDownloadIn } from "../protocol/downloads.ts"
+import type { HistoryFacts } from "../protocol/history.ts"
 import type { Frame } from "../protocol/protocol.ts"
+import type { ScenarioRunView } from "../protocol/scenario.ts"
 import { viewControlPlane, viewEtcd } from "./control-plane-view.ts"
+import { viewDegradations } from "./degradations.ts"
 import { desiredPods } from "./desired-pods.ts"
+import { deliveryFacts } from "./graph/delivery.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { haveSameTables } from "./graph/service-rules.ts"
+import { HistoryFeed } from "./history/history-feed.ts"
+import { viewDockerContainers, viewImages } from "./images.ts"
 import { portReader } from "./listening-ports.ts"
+import { viewMachines } from "./machine/machine-view.on-demand.ts"
+import { MarkFeed } from "./marks/mark-feed.ts"
+import { MetricsFeed } from "./metrics/metrics-feed.ts"
+import { viewPodStrain } from "./metrics/metrics-view.on-demand.ts"
 import { viewNetwork } from "./network-view.ts"
 import type { ObjectTracker } from "./object-changes.ts"
 import { OtherBranch } from "./other-branch.ts"
 import { viewPodActivity, type PodActivity } from "./pod-activity.ts"
 import { viewPodDetail } from "./pod-detail.ts"
 import { SequenceTracer } from "./sequence-view.ts"
-import { viewDegradations } from "./degradations.ts"
-import { viewDockerContainers, viewImages } from "./images.ts"
-import { runtimeFacts } from "../../teaching/diagnosis/facts/runtime-facts.ts"
-import { seconds } from "../../core/base/time.ts"
-import type { EventFeed } from "../history/event-feed.ts"
-import { readerOfKernel } from "../../world/cluster/cluster-reader.ts"
-import { viewPodStrain } from "./metrics/metrics-view.on-demand.ts"
-import { viewMachines } from "./machine/machine-view.on-demand.ts"
-import { MarkFeed } from "./marks/mark-feed.ts"
-import { MetricsFeed } from "./metrics/metrics-feed.ts"
-import { failedDownloadIn } from "../protocol/downloads.ts"
-import type { Kernel } from "../../core/sim/kernel.ts"
-import type { HistoryFacts } from "../protocol/history.ts"
-import type { ScenarioRunView } from "../protocol/scenario.ts"
-import { HistoryFeed } from "./history/history-feed.ts"
-import { haveSameTables } from "./graph/service-rules.ts"
-import { tablesIn } from "../../world/cluster/service-rules.ts"
 import { VisitFeed, type VisitOptions } from "./visits/visit-feed.ts"
-import { probeReader, type ProbeReader } from "./probes.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
@@ -171,13 +170,13 @@ export class DiagramFeed {
     this.#tables = tables
     const changed =
       this.#isNew("machineFacts", [degradations, machines, delivery, portsAge]) || objectsChanged || haveRulesChanged
-    const runtime = changed && this.#showsMachines && !graphOptions.withoutPods ? runtimeFacts(kernel) : undefined
-    const strain = runtime && parts.includes("graph") ? this.#strainAt(kernel, portsAge) : undefined
-    const probes = this.#showsMachines ? probeReader(kernel) : undefined
+    const cluster = this.#showsMachines ? cardSnapshot(kernel) : apiSnapshot(kernel)
+    const readsMachines = changed && this.#showsMachines && !graphOptions.withoutPods
+    const strain = readsMachines && parts.includes("graph") ? this.#strainAt(kernel, portsAge) : undefined
     const ports = this.#showsMachines ? portReader(kernel) : undefined
     const pod =
-      parts.includes("pod") && (this.#hasNewProbeResults(probes) || changed)
-        ? viewPodDetail(this.#objects, selection, hiddenNamespaces, degradations, { ...graphOptions, probes, ports })
+      parts.includes("pod") && (this.#hasNewProbeResults(cluster) || changed)
+        ? viewPodDetail(this.#objects, cluster, selection, hiddenNamespaces, degradations, { ...graphOptions, ports })
         : undefined
     if (pod) this.#shownPod = pod.object.key
     return {
@@ -187,14 +186,13 @@ export class DiagramFeed {
           graph: {
             ...viewGraph(this.#objects, hiddenNamespaces, degradations, {
               ...graphOptions,
-              runtime,
-              probes,
+              cluster,
               delivery,
               tables,
               pushed: machines.images?.["registry"],
               instant: kernel.setup.epochMicros + kernel.now,
               strain,
-              activityOf: runtime && ((pods) => this.#activityAt(kernel, portsAge, pods)),
+              activityOf: readsMachines ? (pods) => this.#activityAt(kernel, portsAge, pods) : undefined,
             }),
             ...machines,
           },
@@ -245,9 +243,9 @@ export class DiagramFeed {
   }
 
   /** A probe's result changes no object until it reaches its threshold. */
-  #hasNewProbeResults(probes: ProbeReader | undefined): boolean {
+  #hasNewProbeResults({ runtime }: ClusterSnapshot): boolean {
     const pod = this.#objects.all.get(this.#shownPod) as Pod | undefined
-    return this.#isNew("probes", pod && probes ? probes(pod) : [])
+    return this.#isNew("probes", pod && runtime ? runtime.probeWorkers(pod) : [])
   }
 
   #takeMetrics(

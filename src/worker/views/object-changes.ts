@@ -17,20 +17,6 @@ export interface ObjectUpdates {
   readonly gone: readonly string[]
 }
 
-/** An Event in which the kubelet says that it stops a container because a probe failed. */
-export interface ProbeKill {
-  readonly podUid: string
-  readonly container: string
-  readonly probe: "liveness" | "startup"
-  readonly timestamp: string
-}
-
-/** An Event in which the kubelet says that a probe's command does not exist in its container. */
-interface MissingProgram {
-  readonly podUid: string
-  readonly file: string
-}
-
 const nodeLeases = "leases/kube-node-lease/"
 
 /** Limits on one frame's objects, by count and by characters. The rest follow in the next frame. */
@@ -52,8 +38,6 @@ export class ObjectTracker {
   readonly #podsOn = new Map<string, Set<string>>()
   /** The keys of ready, non-terminating Pods outside kube-system. */
   readonly #ready = new Set<string>()
-  readonly #probeKills = new Map<string, ProbeKill>()
-  readonly #missingPrograms = new Map<string, MissingProgram>()
   #changed = new Set<string>()
   #gone = new Set<string>()
   #version = 0
@@ -68,7 +52,7 @@ export class ObjectTracker {
     // Ignore the kind of a custom resource, because it may have the same name as a built-in kind such as "Pod".
     const kind = isCustom(key) ? "" : either?.["kind"]
     const name = nameOf(either)
-    if (kind === "Event") return this.#noteEvent(key, object)
+    if (kind === "Event") return this.#noteEvent(object)
     if (kind === "Lease") return this.#noteLease(textAt(either, "metadata", "namespace"), name, object)
     this.#version++
     const known = this.#all.get(key)
@@ -85,9 +69,8 @@ export class ObjectTracker {
   /** Replaces all objects after a move to another time. Those that differ from before are marked as changed. */
   replaceAll(objects: readonly ObjectChange[]): void {
     const present = new Set<string>()
-    if (this.#probeKills.size + this.#missingPrograms.size > 0) this.#version++
-    this.#probeKills.clear()
-    this.#missingPrograms.clear()
+    // Cards read Events too, which are not compared here.
+    this.#version++
     for (const change of objects) {
       const key = pageKey(change.key)
       present.add(key)
@@ -97,33 +80,9 @@ export class ObjectTracker {
       if (!present.has(key)) this.apply({ key, object: undefined, before, revision: 0 })
   }
 
-  #noteEvent(key: string, event: JsonObject | undefined): void {
-    if (this.#probeKills.delete(key)) this.#version++
-    this.#noteMissingProgram(key, event)
-    if (event?.["reason"] !== "Killing") return
-    const [, container = "", probe] = /container (\S+) failed (\w+) probe/i.exec(textAt(event, "message")) ?? []
-    if (probe !== "liveness" && probe !== "startup") return
-    const podUid = textAt(event, "involvedObject", "uid")
-    this.#probeKills.set(key, { podUid, container, probe, timestamp: textAt(event, "lastTimestamp") })
-    this.#version++
-  }
-
-  #noteMissingProgram(key: string, event: JsonObject | undefined): void {
-    const message = event?.["reason"] === "Unhealthy" ? textAt(event, "message") : ""
-    const file = /exec: "([^"]+)".*(not found|no such file)/.exec(message)?.[1]
-    if (file === this.#missingPrograms.get(key)?.file) return
-    if (file === undefined) this.#missingPrograms.delete(key)
-    else this.#missingPrograms.set(key, { podUid: textAt(event, "involvedObject", "uid"), file })
-    this.#version++
-  }
-
-  /** The command that one of a Pod's probes could not find. */
-  missingProgramOf({ metadata }: Pod): string | undefined {
-    return [...this.#missingPrograms.values()].find(({ podUid }) => podUid === metadata.uid)?.file
-  }
-
-  probeKillsOf({ metadata }: Pod): readonly ProbeKill[] {
-    return [...this.#probeKills.values()].filter(({ podUid }) => podUid === metadata.uid)
+  /** A card can name a failing probe, which changes no object until it reaches its threshold. */
+  #noteEvent(event: JsonObject | undefined): void {
+    if (event?.["reason"] === "Killing" || event?.["reason"] === "Unhealthy") this.#version++
   }
 
   get hasUnsent(): boolean {

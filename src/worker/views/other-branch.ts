@@ -1,10 +1,11 @@
-import { deliveryFacts } from "./graph/delivery.ts"
-import { etcdSnapshot, isReplacedSince, etcdRevision } from "../../world/cluster/observe.ts"
+import { cardSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { etcdRevision, etcdSnapshot, isReplacedSince } from "../../world/cluster/observe.ts"
 import { localOf, type History } from "../history/history.ts"
 import type { DiagramRequest } from "../protocol/diagram.ts"
 import type { OtherBranchView } from "../protocol/protocol.ts"
 import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
+import { deliveryFacts } from "./graph/delivery.ts"
 import { viewGraph } from "./graph/graph.ts"
 import { MarkFeed } from "./marks/mark-feed.ts"
 import { ObjectTracker } from "./object-changes.ts"
@@ -61,7 +62,12 @@ export class OtherBranch {
       traffic: (await engine.takeUpdates([])).traffic,
       diagram: new MarkFeed().add(
         {
-          graph: viewGraph(objects, hiddenNamespaces, {}, { delivery: deliveryFacts(kernel) }),
+          graph: viewGraph(
+            objects,
+            hiddenNamespaces,
+            {},
+            { cluster: cardSnapshot(kernel), delivery: deliveryFacts(kernel) },
+          ),
           etcd: viewEtcd(kernel),
           visits,
           tallies,

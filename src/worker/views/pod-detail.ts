@@ -5,9 +5,16 @@ import {
   type Pod,
   type Probe,
 } from "../../core/api/kinds/core/pod/types.ts"
+import type { ResourceList } from "../../core/api/rules/resources.ts"
+import { contextOf } from "../../teaching/diagnosis/blockers.ts"
+import { causeOnCard } from "../../teaching/diagnosis/card.ts"
+import { statusOf, type PodCase } from "../../teaching/diagnosis/facts/pod-case.ts"
+import type { ClusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
+import { reasonsOfContainer } from "../../teaching/diagnosis/rules/pod/containers.ts"
 import type { ContainerDetail, DiagramRequest, Look, PodDetail, VolumeDetail } from "../protocol/diagram.ts"
+import type { Degradations } from "./degradations.ts"
+import { diagnosed } from "./graph/diagnosed.ts"
 import { describeObject } from "./graph/graph.ts"
-import { currentProblem, statusOf } from "./graph/kinds/pod.ts"
 import { ObjectIndex, podKey } from "./graph/object-index.ts"
 import {
   declaredVolumes,
@@ -20,31 +27,22 @@ import { shortImage } from "./graph/replicas.ts"
 import type { PortReader } from "./listening-ports.ts"
 import { abbreviated } from "./marks/containers.ts"
 import type { ObjectTracker } from "./object-changes.ts"
-import type { ResourceList } from "../../core/api/rules/resources.ts"
 import { viewPodProcesses } from "./pod-processes.ts"
-import type { Degradations } from "./degradations.ts"
-import {
-  lastRestartOf,
-  lastResult,
-  stoppedByProbe,
-  withStopReason,
-  type ProbeEvidence,
-  type ProbeReader,
-} from "./probes.ts"
+import { lastRestartOf, lastResult } from "./probes.ts"
 
 interface PodOptions extends Pick<DiagramRequest, "withoutCauses" | "hiddenNames"> {
-  /** These are undefined if the machines' real state is hidden. */
-  readonly probes?: ProbeReader | undefined
+  /** Undefined if the machines' real state is hidden. */
   readonly ports?: PortReader | undefined
 }
 
 /** The inside of the selected Pod, or of a Pod of the selected or the first visible workload, of its newest revision. */
 export function viewPodDetail(
   objects: ObjectTracker,
+  cluster: ClusterSnapshot,
   selection: string | undefined,
   hiddenNamespaces: readonly string[],
   degradations: Degradations = {},
-  { withoutCauses = false, hiddenNames = [], probes, ports }: PodOptions = {},
+  { withoutCauses = false, hiddenNames = [], ports }: PodOptions = {},
 ): PodDetail | null {
   const index = new ObjectIndex(objects.all)
   const pods = index.pods.toSorted((a, b) => (podKey(a) < podKey(b) ? -1 : 1))
@@ -61,19 +59,18 @@ export function viewPodDetail(
   const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec
   const owner = index.owner(pod)
   const degraded = degradations[pod.metadata.uid ?? ""] ?? []
-  const evidence = {
-    kills: objects.probeKillsOf(pod),
-    missingProgram: objects.missingProgramOf(pod),
-    workers: withoutCauses ? [] : (probes?.(pod) ?? []),
-  }
+  const { runtime: _runtime, ...withoutRuntime } = cluster
+  const ctx = contextOf(withoutCauses ? withoutRuntime : cluster)
+  const view = (container: Container, type: ContainerDetail["type"]): ContainerDetail =>
+    viewContainer({ pod, container, ctx }, type)
   const volumes = viewVolumes(pod, index)
   return {
-    object: withoutCauses ? withoutProblem(object) : withStopReason(object, pod, evidence),
+    object: withoutCauses ? withoutProblem(object) : diagnosed(object, ctx),
     owner: owner ? `${owner.kind} ${owner.metadata.name}` : "",
     containers: [
-      ...initContainers.map((each) => viewContainer(pod, each, isSidecar(each) ? "sidecar" : "init", evidence)),
-      ...containers.map((each) => viewContainer(pod, each, "app", evidence)),
-      ...ephemeralContainers.map((each) => viewContainer(pod, each, "ephemeral", evidence)),
+      ...initContainers.map((each) => view(each, isSidecar(each) ? "sidecar" : "init")),
+      ...containers.map((each) => view(each, "app")),
+      ...ephemeralContainers.map((each) => view(each, "ephemeral")),
     ].map((each) => {
       if (withoutCauses) return withoutProblem(each)
       const own = degraded.find(({ container = each.name }) => container === each.name)
@@ -91,17 +88,13 @@ const withoutProblem = <Card extends object>(card: Card): Card => ({
   lastRestart: undefined,
 })
 
-function viewContainer(
-  pod: Pod,
-  container: Container,
-  type: ContainerDetail["type"],
-  evidence: ProbeEvidence,
-): ContainerDetail {
-  const status = statusOf(pod, container)
+function viewContainer(it: PodCase, type: ContainerDetail["type"]): ContainerDetail {
+  const { pod, container, ctx } = it
+  const status = statusOf(it)
   const { running, waiting, terminated } = status?.state ?? {}
   const volumes = new Set(declaredVolumes(pod).map(({ name }) => name))
   const environment = new Set(environmentDependencies(pod, container).map(({ key }) => key))
-  const problem = currentProblem(pod, container)
+  const workers = ctx.runtime?.probeWorkers(pod) ?? []
   const passing = { startup: status?.started, readiness: status?.ready, liveness: undefined }
   return {
     name: container.name,
@@ -109,9 +102,9 @@ function viewContainer(
     image: shortImage(container.image),
     look: lookOf(status, type),
     state: running ? "Running" : (terminated?.reason ?? waiting?.reason ?? "Waiting"),
-    problem: stoppedByProbe(pod, container, problem, evidence) ?? problem,
+    problem: causeOnCard(podKey(pod), reasonsOfContainer(it))?.card,
     restarts: status?.restartCount ?? 0,
-    lastRestart: lastRestartOf(pod, container, evidence),
+    lastRestart: lastRestartOf(it),
     command: container.command ? abbreviated([...container.command, ...(container.args ?? [])].join(" ")) : "",
     listening: [],
     ports: (container.ports ?? []).map(({ containerPort, protocol }) => `${containerPort}/${protocol}`),
@@ -120,7 +113,7 @@ function viewContainer(
     probes: (["startup", "readiness", "liveness"] as const).flatMap((probeType) => {
       const probe = container[`${probeType}Probe`]
       if (!probe) return []
-      const worker = evidence.workers.find((each) => each.container === container.name && each.kind === probeType)
+      const worker = workers.find((each) => each.container === container.name && each.kind === probeType)
       // Of a stopped container, only the probe that stopped it still has a result.
       const result =
         worker && (running || worker.onHold) ? lastResult(worker, probe) : { passing: running && passing[probeType] }

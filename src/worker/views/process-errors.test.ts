@@ -1,9 +1,9 @@
 import { expect, test } from "vitest"
 import type { Kernel } from "../../core/sim/kernel.ts"
 import { Laptop } from "../../dev/testing/laptop.ts"
-import type { Reason } from "../../teaching/why/contract.ts"
-import { clusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import { blockersOf } from "../../teaching/diagnosis/blockers.ts"
+import type { Reason } from "../../teaching/diagnosis/cause.ts"
+import { clusterSnapshot } from "../../teaching/diagnosis/facts/snapshot.ts"
 import { viewHosts } from "../observers/host-view.ts"
 
 const errorsIn = (reasons: readonly Reason[]): readonly unknown[] =>

@@ -1,6 +1,7 @@
 import { quoted } from "../../../machine/shell/index.ts"
+import { willEnd } from "../../diagnosis/root-causes.ts"
 import { callWith } from "../command-line.ts"
-import { find, isSame, named, namespaceOfCall, objectsCreatedBy, refTo } from "../objects.ts"
+import { find, isSame, keyOf, named, namespaceOfCall, objectsCreatedBy, refTo } from "../objects.ts"
 import { advice, insert, type Rule } from "../situation.ts"
 
 const narrowingFlags = ["context", "kubeconfig", "as", "dry-run"]
@@ -17,7 +18,10 @@ export const alreadyExists: Rule = (situation) => {
       insert(situation, line.replace(/\bcreate\b/, "apply")),
     )
   if (find(cluster, ref)?.metadata.deletionTimestamp !== undefined)
-    return advice(`${named(ref)} is still being deleted. Its name is free once it is gone.`, { type: "speed-up" })
+    return advice(
+      `${named(ref)} is still being deleted. Its name is free once it is gone.`,
+      willEnd(cluster.blockersOf(keyOf(ref))) ? { type: "speed-up" } : { type: "why", key: keyOf(ref) },
+    )
   if (ref.type.kind === "Namespace") return advice(`${named(ref)} already exists, so you can use it as it is.`)
   // Never suggest deleting what a lesson has set up.
   const creations = situation.entered.filter((each) =>

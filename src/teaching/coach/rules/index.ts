@@ -1,6 +1,7 @@
 // The coach's rules, by the moment at which they are asked. The first one that has advice speaks.
 import type { CommandRule, Rule } from "../situation.ts"
 import { alreadyExists } from "./already-exists.ts"
+import { blockedWait } from "./blocked-wait.ts"
 import { brokenContext } from "./broken-context.ts"
 import { busyTerminal } from "./busy-terminal.ts"
 import { deletedEarlier } from "./deleted-earlier.ts"
@@ -72,7 +73,10 @@ export const whileRunning: readonly CommandRule[] = [
 /** While `kubectl delete` waits for an object to go. */
 export const whileDeleting: readonly Rule[] = [deletedNeeded]
 
-/** While a command runs for long. */
+/** While a command runs for long, unless the learner is meant to investigate the cluster. */
+export const whileBlocked: readonly Rule[] = [blockedWait]
+
+/** Next, while a command runs for long. */
 export const whileWaiting: readonly CommandRule[] = [endlessCommand, slowCommand]
 
 /** When a command has ended: mistakes in the line itself, and in the files that it reads. */

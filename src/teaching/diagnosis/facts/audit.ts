@@ -30,3 +30,7 @@ export function auditedRequests(kernel: Kernel, test: (entry: AuditEntry) => boo
 
 export const isRefused = ({ code, steps }: AuditEntry): boolean =>
   code >= 400 && (refusingStage(steps, code) !== "storage" || steps.some(({ outcome }) => outcome === "refused"))
+
+/** A disruption budget answers with 429, and several budgets for one Pod with 500. */
+export const isRefusedEviction = ({ subresource, code }: AuditEntry): boolean =>
+  subresource === "eviction" && (code === 429 || code === 500)

@@ -1,38 +1,43 @@
 import type { Container, ContainerStatus, Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../../why/contract.ts"
-import type { DiagnosisContext } from "../rule.ts"
-import type { Card, Field } from "../../path/contract.ts"
-import { fieldOf } from "../evidence.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { alone, cardOf, describe, fact, fieldOf, type Card, type Evidence, type Field } from "../evidence.ts"
+import { words } from "../phrases.ts"
+import { eventsOf, type DiagnosisContext, type EventSummary } from "../rule.ts"
 
-/** What a gate's evidence is built from. */
+/** A Pod, and the container that a cause or a gate is about. */
 export interface PodCase {
   readonly pod: Pod
-  readonly ctx: DiagnosisContext
-  /** The container that the gate is about. */
   readonly container: Container
-  /** Why the gate was not passed. Undefined if it was. */
-  readonly cause: Reason | undefined
-  /** All that the diagnoses have found about the Pod. */
-  readonly blockers: readonly Reason[]
+  readonly ctx: DiagnosisContext
 }
+
+/** For what is about the whole Pod. */
+export const podCaseOf = (pod: Pod, ctx: DiagnosisContext): PodCase => ({
+  pod,
+  container: pod.spec.containers[0] as Container,
+  ctx,
+})
 
 export const containerCard = ({ container }: PodCase): Card => ({ kind: "Container", name: container.name })
 
-export const statusOf = ({
-  pod: { status },
-  container,
-}: Pick<PodCase, "pod" | "container">): ContainerStatus | undefined =>
-  [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
-    ({ name }) => name === container.name,
+/** The status that the kubelet last reported for a container. */
+export const statusOf = ({ pod: { status }, container }: Omit<PodCase, "ctx">): ContainerStatus | undefined =>
+  [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses]
+    .flat()
+    .find((each) => each?.name === container.name)
+
+/** The Pod's Events without those of its other containers. */
+export const containerEvents = ({ pod, container, ctx }: PodCase): readonly EventSummary[] =>
+  eventsOf(ctx, { object: pod, namespace: pod.metadata.namespace ?? "" }).filter((event) =>
+    ["", container.name].includes(event.container),
   )
 
-/** A value of the cause's message, or "". */
-export const causeValue = ({ cause }: Pick<PodCase, "cause">, name: string): string => String(cause?.about[name] ?? "")
-
-export const allReasons = (reasons: readonly Reason[]): readonly Reason[] =>
-  reasons.flatMap((each) => [each, ...allReasons(each.reasons)])
+/** For a cause of which nothing is known but a component's error. */
+export const errorEvidence = ({ pod }: PodCase, message: string): Evidence | undefined =>
+  message === ""
+    ? undefined
+    : { cards: [cardOf(pod)], rows: [alone(fact(words("error"), message), true)], command: describe(pod) }
 
 /** Where each kind of workload has its Pods' spec. */
 const specPaths: Readonly<Record<string, string>> = {

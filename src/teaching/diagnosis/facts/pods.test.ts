@@ -1,5 +1,5 @@
 import { expect, test } from "vitest"
-import { lastErrorIn } from "../rules/pod/pod-notes.ts"
+import { lastErrorIn } from "../rules/pod/logs.ts"
 import { withoutSuperseded } from "./pods.ts"
 
 const ownedBy = (name: string) => ({ ownerReferences: [{ name, controller: true }] })

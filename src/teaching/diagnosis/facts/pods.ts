@@ -1,20 +1,22 @@
 // Finds the Pods behind an object.
 import type { IService } from "kubernetes-models/v1"
+import { isReady, type Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { ApiObject, Served } from "../../../core/api/meta.ts"
+import { allClaimsOf } from "../../../core/api/rules/volume-matching.ts"
+import { fromMap, matches } from "../../../core/api/selectors.ts"
+import { textAt } from "../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { gatewayGroup, type HttpRoute } from "../../../kubernetes/addons/gateway/types.ts"
 import { backendPortOf } from "../../../kubernetes/addons/ingress-nginx/backend-port.ts"
 import type { Ingress } from "../../../kubernetes/addons/ingress-nginx/ingress.ts"
-import { isReady, type Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { Served } from "../../../core/api/meta.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
-import { fromMap, matches } from "../../../core/api/selectors.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
-import { textAt } from "../../../core/base/json-path.ts"
 import { controlledBy, type Subject } from "../rule.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 
 export type Service = Served<IService>
 export type ServicePort = NonNullable<NonNullable<IService["spec"]>["ports"]>[number]
 type Backend = NonNullable<NonNullable<NonNullable<Ingress["spec"]>["defaultBackend"]>["service"]>
+
+export const dnsService = "services/kube-system/kube-dns"
 
 export const podKey = ({ metadata }: Pod): string => `pods/${metadata.namespace}/${metadata.name}`
 export const serviceKey = ({ metadata }: Service): string => `services/${metadata.namespace}/${metadata.name}`
@@ -107,10 +109,10 @@ export function withoutSuperseded(pods: readonly Pod[], ctx: ClusterSnapshot): r
     .map(({ pod }) => pod)
 }
 
-/** The Deployments and StatefulSets whose Pod template a Service selects. */
+/** The workloads whose Pod template a Service selects. */
 export function workloadsBehind(ctx: ClusterSnapshot, { metadata, spec }: Service): readonly JsonObject[] {
   const selector = fromMap(spec?.selector ?? {})
-  return ["deployments", "statefulsets"]
+  return ["deployments", "statefulsets", "daemonsets"]
     .flatMap((plural) => ctx.list(plural, metadata.namespace))
     .filter((workload) => {
       const { spec: own } = workload as { readonly spec?: { readonly template?: Pick<Pod, "metadata"> } }
@@ -124,3 +126,6 @@ export function workloadNameOf({ metadata }: Pod): string {
   const suffix = `-${textAt(metadata.labels, "pod-template-hash")}`
   return owner?.name.endsWith(suffix) ? owner.name.slice(0, -suffix.length) : (owner?.name ?? metadata.name)
 }
+
+export const podsUsing = (ctx: ClusterSnapshot, namespace: string, claim: string): readonly Pod[] =>
+  podsIn(ctx, namespace).filter((pod) => allClaimsOf(pod).includes(claim))

@@ -2,21 +2,22 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { Host } from "../../../core/sim/host.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { probeWorkersOf, type ProbeWorker } from "../../../kubernetes/kubelet/prober/observe.ts"
+import { degradationsOn, type Degradation } from "../../../machine/containers/degradations.ts"
 import { readLog } from "../../../machine/containers/log-lines.ts"
 import { loopbackMark, type ProcessConfig } from "../../../machine/containers/programs/contract.ts"
 import { serverReport, type ServerReport } from "../../../machine/containers/programs/teaching-server/report.ts"
-import { degradationsOn, type Degradation } from "../../../machine/containers/degradations.ts"
+import { podIn } from "../../../machine/containers/runtime/records.ts"
 import { routeFor, type HostNetwork } from "../../../machine/net/host-network.ts"
 import type { Protocol } from "../../../machine/net/netfilter.ts"
 import type { FabricState, Rule } from "../../../machine/net/places.ts"
-import { parseResolvConf } from "../../../machine/net/resolver.ts"
 import { checkPolicies } from "../../../machine/net/policy-filter.ts"
 import type { DroppedConnection, PolicyDrop } from "../../../machine/net/policy-rules.ts"
-import type { Host } from "../../../core/sim/host.ts"
-import type { Kernel } from "../../../core/sim/kernel.ts"
+import { parseResolvConf } from "../../../machine/net/resolver.ts"
 import type { Trace } from "../../../world/traffic/traces.ts"
 import type { TrafficState } from "../../../world/traffic/types.ts"
-import { podIn } from "../../../machine/containers/runtime/records.ts"
 import { blockingRule, tunnelFault, type Machine, type TunnelFault } from "./firewall.ts"
 
 /** A result is undefined or empty if the machine is off or runs in another worker. */
@@ -31,6 +32,8 @@ export interface RuntimeFacts {
   log(pod: Pod, container: string, tailLines?: number): readonly string[]
   /** The state of version 2 of the demo server, if the Pod runs it. */
   demoServer(pod: Pod): ServerReport | undefined
+  /** The kubelet's workers for a Pod's probes. */
+  probeWorkers(pod: Pod): readonly ProbeWorker[]
   /** What holds the Pod back while it runs: a CPU limit or an injected fault. */
   degradations(pod: Pod): readonly Degradation[]
   /** The NetworkPolicies that would drop a new connection. */
@@ -105,6 +108,12 @@ export function runtimeFacts(kernel: Kernel): RuntimeFacts {
       if (!record) return []
       const since = (record.state === "running" ? kernel.now - recently : 0) as Micros
       return readLog(disk, record.id, kernel.setup.epochMicros, { since, tailLines }).text.split("\n").filter(Boolean)
+    },
+    probeWorkers(pod) {
+      const kubelet = hostOf(pod)?.actors.find((actor) => actor?.program === "kubelet" && actor.condition === "running")
+      // The kubelet knows a static Pod by another UID than its mirror Pod has.
+      const uid = pod.metadata.annotations?.["kubernetes.io/config.mirror"] ?? pod.metadata.uid
+      return kubelet && uid ? probeWorkersOf(kubelet.state, uid) : []
     },
     degradations(pod) {
       const host = hostOf(pod)

@@ -1,13 +1,13 @@
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import type { Micros } from "../../../core/base/time.ts"
-import { collectionKey, registryRoot } from "../../../kubernetes/apiserver/resources.ts"
-import { servedAt, servedUnder } from "../../../world/cluster/observe.ts"
-import { isCustom, resources, storedKey } from "../../../world/cluster/etcd-keys.ts"
-import type { Decisions, DecisionRecord } from "../../../kubernetes/scheduler/decisions.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import { auditedRequests, isRefused, type AuditedRequest } from "./audit.ts"
+import { collectionKey, registryRoot } from "../../../kubernetes/apiserver/resources.ts"
+import type { DecisionRecord, Decisions } from "../../../kubernetes/scheduler/decisions.ts"
+import { isCustom, resources, storedKey } from "../../../world/cluster/etcd-keys.ts"
+import { servedAt, servedUnder } from "../../../world/cluster/observe.ts"
+import { auditedRequests, isRefused, isRefusedEviction, type AuditedRequest } from "./audit.ts"
 import { runtimeFacts, type RuntimeFacts } from "./runtime-facts.ts"
 
 /** A read-only view of the cluster at one time, used to find the reasons why an object is not in its desired state. */
@@ -19,7 +19,7 @@ export interface ClusterSnapshot {
   /** Objects of a kind by its plural, in one namespace or in all. */
   list(plural: string, namespace?: string): readonly JsonObject[]
   readonly machines: readonly MachineState[]
-  /** Absent if `machines` is empty, which means that their real state is hidden. */
+  /** Absent while the machines' real state is hidden. */
   readonly runtime?: RuntimeFacts
   /** Whether the machine of that name has been removed. */
   isTerminated?(machine: string): boolean
@@ -29,7 +29,7 @@ export interface ClusterSnapshot {
   hasScheduler?(name: string): boolean
   /**
    * The latest request that matches `test` and that an API server refused before it reached etcd, such as at
-   * authorization or admission.
+   * authorization or admission, or because of a disruption budget.
    */
   refusal(test: (entry: AuditEntry) => boolean): AuditedRequest | undefined
 }
@@ -62,6 +62,7 @@ export interface ProcessState {
 
 /** Creates a read-only snapshot of the cluster. `kernel` must be the event loop that simulates the control plane. */
 export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[]): ClusterSnapshot {
+  let refused: readonly AuditedRequest[] | undefined
   return {
     now: kernel.now,
     epochMicros: kernel.setup.epochMicros,
@@ -78,7 +79,10 @@ export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[
     machines,
     ...(machines.length > 0 && { runtime: runtimeFacts(kernel) }),
     isTerminated: (machine) => kernel.hosts.some(({ spec, removed }) => removed && spec.name === machine),
-    refusal: (test) => auditedRequests(kernel, (entry) => isRefused(entry) && test(entry)).at(-1),
+    refusal(test) {
+      refused ??= auditedRequests(kernel, (entry) => isRefused(entry) || isRefusedEviction(entry))
+      return refused.findLast(({ entry }) => test(entry))
+    },
     decision: (uid) => schedulersIn(kernel).flatMap(({ decisions }) => decisions.byPod.get(uid) ?? [])[0],
     hasScheduler: (name) => schedulersIn(kernel).some(({ config }) => config.schedulerNames?.includes(name)),
   }
@@ -93,6 +97,31 @@ export function apiSnapshot(kernel: Kernel): ClusterSnapshot {
     refusal: () => undefined,
   }
 }
+
+/**
+ * What cards show: the API's objects and what happens inside Pods. A Pod on a machine that is off looks healthy until
+ * the control plane notices, as it does to kubectl.
+ */
+export const cardSnapshot = (kernel: Kernel): ClusterSnapshot => ({
+  ...clusterSnapshot(kernel, []),
+  runtime: runtimeFacts(kernel),
+  // A card sums up the nodes' rejections, as the Pod's condition does.
+  decision: () => undefined,
+})
+
+/** A cluster of which only these objects are known, by their keys. */
+export const snapshotOfObjects = (objects: ReadonlyMap<string, JsonObject>): ClusterSnapshot => ({
+  now: seconds(0),
+  epochMicros: 0,
+  machines: [],
+  object: (key) => objects.get(key),
+  list: (plural, namespace = "") =>
+    [...objects].flatMap(([key, object]) =>
+      key.startsWith(`${plural}/${namespace && `${namespace}/`}`) ? [object] : [],
+    ),
+  decision: () => undefined,
+  refusal: () => undefined,
+})
 
 interface SchedulerState {
   readonly decisions: Decisions

@@ -1,36 +1,80 @@
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
+import { listAt, nameOf, numberAt, textAt, textsAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import { listAt, nameOf, numberAt, textAt } from "../../../core/base/json-path.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { cleanupFinalizer } from "../../../kubernetes/controllers/cloud/service.ts"
-import { cloudObstacles, lastSyncError } from "./node/cloud.ts"
-import type { Reason } from "../../why/contract.ts"
-import { missingHeartbeats } from "./node/node-not-ready.ts"
-import { componentOutage } from "./node/components.ts"
+import { defineCause, type Reason } from "../cause.ts"
+import { podsUsing } from "../facts/pods.ts"
+import { cardText } from "../phrases.ts"
 import {
   bounded,
   clockAt,
   isDeleting,
   keyOf,
-  reason,
   sinceOf,
   type DiagnosisContext,
-  type Diagnosis,
+  type Rule,
   type Subject,
 } from "../rule.ts"
-import { podsUsing } from "./storage/claims.ts"
+import { lastSyncError } from "./network/load-balancer.ts"
+import { cloudObstacles } from "./node/cloud.ts"
+import { componentOutage } from "./node/components.ts"
+import { missingHeartbeats } from "./node/node-not-ready.ts"
+import { lostNodeCard } from "./pod/lost-node.ts"
+
+const balancerCleanup = defineCause("not/load-balancer-cleanup", {
+  text: "The finalizer {{finalizer}} keeps {{name}} until the service controller has deleted its load balancer.",
+  isWaiting: true,
+})
+const claimInUse = defineCause("not/claim-in-use", {
+  text: "The finalizer {{finalizer}} keeps {{name}} while a Pod uses it: {{pods}}.",
+})
+const heldByFinalizer = defineCause("not/finalizer", {
+  text: {
+    default:
+      "Deletion of {{name}} is blocked until the finalizer {{finalizer}} is removed, normally by the controller that added it.",
+    foreground_one: "{{name}} is in foreground deletion: the garbage collector must delete {{count}} dependent first.",
+    foreground_other:
+      "{{name}} is in foreground deletion: the garbage collector must delete {{count}} dependents first.",
+    orphan: "{{name}} is being deleted: the garbage collector must orphan its dependents first.",
+  },
+})
+const dependentLeft = defineCause("not/dependent", {
+  text: "{{kind}} {{name}} still exists.",
+  isWaiting: true,
+})
+const awaitsKubelet = defineCause("not/last-word", {
+  text: "{{name}} stays Terminating until the kubelet on {{node}} confirms that its containers have stopped. That kubelet is not reporting.",
+})
+const inGracePeriod = defineCause("not/grace", {
+  text: "{{name}} is terminating. Its grace period of {{seconds}} s ends at {{until}}.",
+  isWaiting: true,
+})
+const beingStopped = defineCause("not/stopping", {
+  text: "The grace period of {{name}} has expired. The kubelet on {{node}} is killing its containers.",
+  isWaiting: true,
+})
+
+const finalizersCard = cardText("awaitsFinalizers", {
+  one: "Waits for finalizer {{names}}",
+  other: "Waits for finalizers {{names}}",
+})
 
 /** The finalizers that the garbage collector removes. Others belong to their own controllers. */
 const garbageCollectorFinalizers: readonly string[] = ["foregroundDeletion", "orphan"]
 
 /** An object that is marked for deletion but still exists, because a finalizer or its kubelet has not finished. */
-export const deletion: Diagnosis = {
+export const deletion: Rule = {
   kinds: "all",
   reasons(subject, ctx) {
     if (!isDeleting(subject)) return []
-    const finalizers = subject.object["metadata"] as { readonly finalizers?: readonly string[] }
-    const held = (finalizers.finalizers ?? []).flatMap((finalizer) => heldBy(subject, finalizer, ctx))
-    return [...held, ...(subject.kind.kind === "Pod" ? kubeletConfirmation(subject, ctx) : [])]
+    const finalizers = textsAt(subject.object, "metadata", "finalizers")
+    const held = finalizers.flatMap((finalizer) => heldBy(subject, finalizer, ctx))
+    // A Pod waits for its containers first, and its card says what holds those up.
+    if (subject.kind.kind === "Pod") return [...held, ...kubeletConfirmation(subject, ctx)]
+    const card = finalizersCard({ count: finalizers.length, names: finalizers.join(", ") })
+    return held.map((each) => ({ ...each, card }))
   },
 }
 
@@ -47,29 +91,27 @@ function heldBy(subject: Subject, finalizer: string, ctx: DiagnosisContext): rea
   const since = deletionRequestedAt(subject, ctx)
   if (finalizer === cleanupFinalizer) {
     const reasons = [...cloudObstacles(ctx), ...lastSyncError(subject, ctx)]
-    return [reason("not/load-balancer-cleanup", { name, finalizer }, key, { since, reasons })]
+    return [balancerCleanup({ name, finalizer }, key, { since, reasons })]
   }
   const users = finalizer === "kubernetes.io/pvc-protection" ? podsUsing(ctx, subject.namespace, name) : []
   const pods = users.flatMap(({ metadata, spec }) => (spec.nodeName ? [metadata.name] : [])).join(", ")
-  if (pods !== "") return [reason("not/claim-in-use", { name, finalizer, pods }, key, { since })]
-  if (!garbageCollectorFinalizers.includes(finalizer))
-    return [reason("not/finalizer", { name, finalizer }, key, { since })]
+  if (pods !== "") return [claimInUse({ name, finalizer, pods }, key, { since })]
+  if (!garbageCollectorFinalizers.includes(finalizer)) return [heldByFinalizer({ name, finalizer }, key, { since })]
   const outage = componentOutage(ctx, "kube-controller-manager")
   const left = finalizer === "orphan" ? [] : dependents(subject, ctx)
   const below = [
     ...(outage ? [outage] : []),
     ...bounded(left, (each) => [
-      reason("not/dependent", { name: nameOf(each), kind: textAt(each, "kind") }, keyOf(each), {
+      dependentLeft({ name: nameOf(each), kind: textAt(each, "kind") }, keyOf(each), {
         reasons: ctx.blockersOf(keyOf(each)),
       }),
     ]),
   ]
   return [
-    reason(
-      "not/finalizer",
+    heldByFinalizer(
       { name, finalizer, count: left.length, context: finalizer === "orphan" ? "orphan" : "foreground" },
       key,
-      { since, reasons: below },
+      { since, reasons: below, isWaiting: true },
     ),
   ]
 }
@@ -102,10 +144,11 @@ function kubeletConfirmation(subject: Subject, ctx: DiagnosisContext): readonly 
   if (node === "") return []
   const since = deletionRequestedAt(subject, ctx)
   const silent = ctx.object(`nodes/${node}`) ? missingHeartbeats(ctx, node) : []
-  if (silent.length > 0) return [reason("not/last-word", { name, node }, key, { since, reasons: silent })]
+  if (silent.length > 0)
+    return [awaitsKubelet({ name, node }, key, { since, reasons: silent, card: lostNodeCard(object as Pod, ctx) })]
   const until = sinceOf(ctx, textAt(object, "metadata", "deletionTimestamp"))
   const grace = numberAt(object, "metadata", "deletionGracePeriodSeconds")
   if (until !== undefined && ctx.now < until)
-    return [reason("not/grace", { name, node, seconds: grace, until: clockAt(ctx, until) }, key, { since })]
-  return [reason("not/stopping", { name, node }, key, { since })]
+    return [inGracePeriod({ name, node, seconds: grace, until: clockAt(ctx, until) }, key, { since })]
+  return [beingStopped({ name, node }, key, { since })]
 }

@@ -1,17 +1,27 @@
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import { conditionOf, nameOf, textAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../../why/contract.ts"
-import { componentOutage } from "./node/components.ts"
-import {
-  bounded,
-  isDeleting,
-  reason,
-  sinceOf,
-  type DiagnosisContext,
-  type Diagnosis,
-  type Subject,
-} from "../rule.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { defineCause, type Reason } from "../cause.ts"
+import { bounded, isDeleting, sinceOf, type DiagnosisContext, type Rule, type Subject } from "../rule.ts"
+import { componentOutage } from "./node/components.ts"
+
+const holdsObjects = defineCause("not/namespace-holds", {
+  text: {
+    one: "{{count}} object is still in {{name}}.",
+    other: "{{count}} objects are still in {{name}}.",
+  },
+})
+const objectLeft = defineCause("not/remains", {
+  text: "{{kind}} {{name}} still exists.",
+  isWaiting: true,
+})
+const cleanupFailed = defineCause("not/namespace-failed", {
+  text: "The namespace controller could not delete the contents of {{name}}: {{message}}",
+})
+const emptied = defineCause("not/namespace-empty", {
+  text: "{{name}} is empty. The namespace controller will finalize it when it next reconciles.",
+  isWaiting: true,
+})
 
 /** The conditions in which the namespace controller reports failures. */
 const findings: readonly string[] = [
@@ -21,7 +31,7 @@ const findings: readonly string[] = [
 ]
 
 /** A namespace stuck in Terminating: the objects still in it, and what blocks their deletion. */
-export const namespaceDeletion: Diagnosis = {
+export const namespaceDeletion: Rule = {
   kinds: ["Namespace"],
   reasons(subject, ctx) {
     if (!isDeleting(subject)) return []
@@ -33,10 +43,10 @@ export const namespaceDeletion: Diagnosis = {
       ...(outage ? [outage] : []),
       ...(left.length > 0
         ? [
-            reason("not/namespace-holds", { name, count: left.length }, key, {
+            holdsObjects({ name, count: left.length }, key, {
               since,
               reasons: bounded(left, ([eachKey, each]) => [
-                reason("not/remains", { name: nameOf(each), kind: textAt(each, "kind") }, eachKey, {
+                objectLeft({ name: nameOf(each), kind: textAt(each, "kind") }, eachKey, {
                   reasons: ctx.blockersOf(eachKey),
                 }),
               ]),
@@ -47,13 +57,13 @@ export const namespaceDeletion: Diagnosis = {
         const condition = conditionOf(object, type)
         return textAt(condition, "status") === "True"
           ? [
-              reason("not/namespace-failed", { name, message: textAt(condition, "message") }, key, {
+              cleanupFailed({ name, message: textAt(condition, "message") }, key, {
                 since: sinceOf(ctx, textAt(condition, "lastTransitionTime")),
               }),
             ]
           : []
       }),
-      ...(left.length === 0 && !outage ? [reason("not/namespace-empty", { name }, key, { since })] : []),
+      ...(left.length === 0 && !outage ? [emptied({ name }, key, { since })] : []),
     ]
   },
 }

@@ -3,29 +3,31 @@ import { resourcePath, type Action } from "../../../core/api/rbac/rules.ts"
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { RequestStage } from "../../../kubernetes/apiserver/access/steps.ts"
 import type { AccessReview, AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
-import type { AuditedRequest } from "../../diagnosis/facts/audit.ts"
 import { contextOf } from "../../diagnosis/blockers.ts"
-import type { DiagnosisContext } from "../../diagnosis/rule.ts"
-import { whyForbidden } from "../../diagnosis/rules/access/forbidden.ts"
-import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
-import { actionOf, stagesOf, type StageReport } from "../../diagnosis/rules/access/request-stages.ts"
-import type { Evidence, Gate, GateName, Track, Words } from "../contract.ts"
+import { evidenceOf } from "../../diagnosis/cause.ts"
 import {
   alone,
   fact,
   kubectl,
   listed,
+  namesakeEvidence,
   pair,
-  unreached,
   requestCard,
   scopeCard,
-  namesakeEvidence,
-  words,
-  wordsOf,
+  type Evidence,
 } from "../../diagnosis/evidence.ts"
-import { authorizationEvidence, shortUser } from "../../diagnosis/rules/access/role-evidence.ts"
-import { budgetGate } from "./budget.ts"
+import type { AuditedRequest } from "../../diagnosis/facts/audit.ts"
+import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
+import type { GateName } from "../../diagnosis/gates.ts"
+import { words, wordsOf, type Words } from "../../diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { whyForbidden } from "../../diagnosis/rules/access/forbidden.ts"
 import { refusalEvidence, type Refused } from "../../diagnosis/rules/access/refusal-evidence.ts"
+import { actionOf, stagesOf, type StageReport } from "../../diagnosis/rules/access/request-stages.ts"
+import { grantEvidence, shortUser } from "../../diagnosis/rules/access/role-evidence.ts"
+import type { Gate, Track } from "../contract.ts"
+import { unreached } from "../tracks.ts"
+import { budgetGate } from "./budget.ts"
 
 const gateNames: Readonly<Record<RequestStage, GateName>> = {
   authentication: "authentication",
@@ -108,10 +110,7 @@ function reviewGates({ policy }: AuditedRequest, { user, action, isAllowed }: Ac
       sentences: isAllowed
         ? [words("may", { user: shortUser(user.name), action: labelOf(action) })]
         : reasons.slice(0, 2).map(wordsOf),
-      evidence:
-        reasons[0]?.say === "not/granted-since"
-          ? undefined
-          : authorizationEvidence(policy, user, action, isAllowed, reasons[1]),
+      evidence: isAllowed ? grantEvidence(policy, user, action) : evidenceOf(reasons[0]),
     },
   ]
 }
@@ -122,10 +121,6 @@ function gateOf({ stage, outcome, reasons }: StageReport, request: AuditedReques
   if (outcome === "unreached") return unreached(name)
   const isPassed = outcome === "passed"
   const user = { name: entry.user, groups: entry.groups }
-  const ofRoles = (): Evidence | undefined =>
-    reasons[0]?.say === "not/granted-since"
-      ? undefined
-      : authorizationEvidence(policy, user, actionOf(entry), isPassed, reasons[1])
   if (isPassed) {
     const sentences = reasons.length > 0 ? reasons.slice(0, 2).map(wordsOf) : [words("api-passed", { context: name })]
     return {
@@ -133,11 +128,12 @@ function gateOf({ stage, outcome, reasons }: StageReport, request: AuditedReques
       state: "passed",
       word: passedWord(stage, entry),
       sentences,
-      evidence: stage === "authorization" ? ofRoles() : undefined,
+      evidence: stage === "authorization" ? grantEvidence(policy, user, actionOf(entry)) : undefined,
     }
   }
   const stopped = { name, state: "stopped", word: String(entry.code) } as const
-  if (stage === "authorization") return { ...stopped, sentences: reasons.slice(0, 2).map(wordsOf), evidence: ofRoles() }
+  if (stage === "authorization")
+    return { ...stopped, sentences: reasons.slice(0, 2).map(wordsOf), evidence: evidenceOf(reasons[0]) }
   if (stage === "authentication") {
     const detail = entry.steps.find((step) => step.outcome === "refused")?.detail
     const evidence: Evidence | undefined = detail

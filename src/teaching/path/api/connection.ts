@@ -1,9 +1,12 @@
 // Why kubectl has reached no API server.
 import type { FailedDial } from "../../../machine/net/packet-tap.ts"
-import type { ClusterSnapshot, MachineState, ProcessState } from "../../diagnosis/facts/snapshot.ts"
-import type { Gate, Track } from "../contract.ts"
-import { alone, fact, pair, scopeCard, unreached, words } from "../../diagnosis/evidence.ts"
+import { alone, fact, pair, scopeCard } from "../../diagnosis/evidence.ts"
 import { isForeignServer, publishedServer } from "../../diagnosis/facts/server-address.ts"
+import type { ClusterSnapshot, MachineState, ProcessState } from "../../diagnosis/facts/snapshot.ts"
+import { words, wordsOf } from "../../diagnosis/phrases.ts"
+import { machineFails } from "../../diagnosis/rules/node/node-not-ready.ts"
+import type { Gate, Track } from "../contract.ts"
+import { unreached } from "../tracks.ts"
 
 type Failure = Omit<FailedDial, "payload">
 type Finding = Pick<Gate, "sentences" | "evidence">
@@ -59,7 +62,7 @@ function stoppedServer({ server }: Failure, { machines }: ClusterSnapshot): Find
     return {
       sentences: [
         words("no-connection", { server }),
-        { say: "not/machine", about: { host: name, context: condition } },
+        wordsOf(machineFails({ host: name, context: condition }, `hosts/${name}`)),
       ],
     }
   const { condition: state = "stopped", error } = serverOn(machine) ?? {}

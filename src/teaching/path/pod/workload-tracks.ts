@@ -1,15 +1,14 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { groupBy } from "../../../core/base/group.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
-import { conditionOf, listAt, nameOf, numberAt, textAt, textsAt, valueAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../../why/contract.ts"
-import { rootCauses } from "../../diagnosis/root-causes.ts"
-import { reason, type DiagnosisContext, type Subject } from "../../diagnosis/rule.ts"
+import { numberAt } from "../../../core/base/json-path.ts"
+import { allReasons } from "../../diagnosis/cause.ts"
+import { topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
 import { isLive, podsBehind, withoutSuperseded } from "../../diagnosis/facts/pods.ts"
-import { refusalEvidence } from "../../diagnosis/rules/access/refusal-evidence.ts"
+import { words } from "../../diagnosis/phrases.ts"
+import type { DiagnosisContext, Subject } from "../../diagnosis/rule.ts"
+import { withoutReplicas } from "../../diagnosis/rules/workload/missing-pods.ts"
 import { endOf, type Gate, type Track } from "../contract.ts"
-import { alone, cardOf, describe, fact, fieldOf, leastAdvanced, unreached, words, wordsOf } from "../../diagnosis/evidence.ts"
-import { allReasons, specField, topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
+import { gateAt, leastAdvanced, unreached } from "../tracks.ts"
 import { gatesOfPod } from "./pod-gates.ts"
 
 export const workloadKinds: readonly string[] = [
@@ -99,91 +98,21 @@ const isRetired = ({ object }: Subject, ctx: DiagnosisContext): boolean =>
 
 /** A Job deletes its running Pods when it gives up, so nothing says how far they had got. */
 function jobEndedWithoutPods({ key }: Subject, pods: readonly Pod[], ctx: DiagnosisContext): Gate | undefined {
-  const cause = allReasons(ctx.blockersOf(key)).find(({ say }) => say === "not/job-failed")
-  const job = cause && ctx.object(cause.subject)
-  if (!cause || !job || pods.some(({ status }) => status.phase !== "Succeeded")) return undefined
-  const word = textAt(conditionOf(job, "Failed"), "reason")
-  const owner = topOwnerOf(job, ctx)
-  const isLate = word === "DeadlineExceeded"
-  const limit = isLate ? "activeDeadlineSeconds" : "backoffLimit"
-  const [container] = listAt(job, "spec", "template", "spec", "containers")
-  const command = [...textsAt(container, "command"), ...textsAt(container, "args")].join(" ")
-  const evidence = {
-    cards: [cardOf(job)] as const,
-    rows: [
-      alone(fact(limit, numberAt(job, "spec", limit)), isLate),
-      ...(command ? [alone(fact("command", command))] : []),
-    ],
-    // More tries do not help a program that fails each time.
-    field: isLate
-      ? fieldOf(owner, `${owner === job ? "spec" : "spec.jobTemplate.spec"}.${limit}`)
-      : specField(job, `containers[${textAt(container, "name")}]`, ctx),
-    command: describe(job),
-  }
-  return {
-    name: "completed",
-    state: "stopped",
-    word,
-    sentences: [...(isLate ? [] : [words("kept-failing")]), wordsOf(cause)],
-    evidence,
-  }
+  const cause = allReasons(ctx.blockersOf(key)).find(({ gate }) => gate === "completed")
+  return cause && pods.every(({ status }) => status.phase === "Succeeded") ? gateAt("completed", cause) : undefined
 }
 
 const stateOf = ({ status }: Pod): readonly (string | boolean | undefined)[] =>
   (status.containerStatuses ?? []).flatMap(({ ready, state }) => [ready, state?.waiting?.reason])
 
-/** The fields that keep a workload from creating Pods, by the cause. */
-const fields: Readonly<Record<string, string>> = {
-  "not/scaled-to-zero": "replicas",
-  "not/paused": "paused",
-  "not/suspended": "suspend",
-  "not/in-order": "podManagementPolicy",
-}
-
-const placementFieldOf = (daemonSet: JsonObject): string | undefined =>
-  ["nodeSelector", "affinity"]
-    .map((name) => `template.spec.${name}`)
-    .find((path) => valueAt(daemonSet, ["spec", ...path.split(".")]))
-
-function missingPods(subject: Subject, podCount: number, ctx: DiagnosisContext): Gate | undefined {
-  const { object, key, name, kind } = subject
-  const blockers = allReasons(ctx.blockersOf(key))
-  const refusal = blockers.find(({ say }) => say === "not/create-refused")
-  const tooFew = blockers.find(({ say }) => say === "not/too-few")
-  if (refusal) {
-    const [cause = refusal] = rootCauses([refusal], [], ctx)
-    const target = {
-      card: cardOf(object),
-      namespace: subject.namespace,
-      fieldAt: (path: string) => specField(object, path.replace(/^spec\.?/, ""), ctx),
-    }
-    const evidence = refusalEvidence(textAt(refusal.about, "message"), target, ctx)
-    return { name: "created", state: "stopped", word: words("refused"), sentences: [wordsOf(cause)], evidence }
-  }
-  const isZero = valueAt(object, ["spec", "replicas"]) !== undefined && numberAt(object, "spec", "replicas") === 0
-  const cause: Reason | undefined = isZero
-    ? reason("not/scaled-to-zero", { kind: kind.kind, name }, key)
-    : (blockers.find(({ say }) => say === "not/suspended") ??
-      tooFew?.reasons[0] ??
-      tooFew ??
-      (podCount === 0 ? blockers[0] : undefined))
-  if (!cause) return undefined
-  const path = fields[cause.say] ?? (kind.kind === "DaemonSet" && podCount === 0 ? placementFieldOf(object) : undefined)
-  const value =
-    path === undefined ? undefined : JSON.stringify(valueAt(object, ["spec", ...path.split(".")]))?.replaceAll('"', "")
-  const isWaiting = ["not/too-few", "not/in-order", "not/unseen", "not/rollout"].includes(cause.say)
-  return {
-    name: "created",
-    state: isWaiting ? "waiting" : "stopped",
-    sentences: [wordsOf(cause)],
-    evidence:
-      path === undefined
-        ? undefined
-        : {
-            cards: [{ kind: kind.kind, name: nameOf(object) }],
-            rows: [alone(fact(path.replace(/.*\./, ""), value), !isWaiting)],
-            field: fieldOf(object, `spec.${path}`),
-            command: describe(object),
-          },
-  }
+function missingPods({ object, key }: Subject, podCount: number, ctx: DiagnosisContext): Gate | undefined {
+  const blockers = [...withoutReplicas(object), ...allReasons(ctx.blockersOf(key))]
+  const atGate = blockers.filter(({ gate, subject }) => gate === "created" && !subject.startsWith("pods/"))
+  // While the Pods are only late, what they wait for says more than their number.
+  const cause =
+    atGate.find(({ isWaiting }) => !isWaiting) ??
+    atGate[0]?.reasons[0] ??
+    atGate[0] ??
+    (podCount === 0 ? blockers[0] : undefined)
+  return cause && gateAt("created", cause.meaning ?? cause)
 }

@@ -1,8 +1,18 @@
 import { listAt, textAt } from "../../../core/base/json-path.ts"
-import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import {
+  cardOf,
+  describe,
+  fact,
+  fieldOf,
+  kubectl,
+  listed,
+  pair,
+  scopeCard,
+  type Evidence,
+} from "../../diagnosis/evidence.ts"
 import type { Service } from "../../diagnosis/facts/pods.ts"
-import type { Evidence } from "../contract.ts"
-import { cardOf, describe, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../../diagnosis/evidence.ts"
+import { words } from "../../diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
 
 const serviceLabel = "kubernetes.io/service-name"
 

@@ -1,34 +1,30 @@
 // Why a name has not resolved.
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
 import { nameOf, textAt } from "../../../core/base/json-path.ts"
-import { rootCauses } from "../../diagnosis/root-causes.ts"
-import type { DiagnosisContext } from "../../diagnosis/rule.ts"
-import { podsIn, serviceAt } from "../../diagnosis/facts/pods.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { evidenceOf } from "../../diagnosis/cause.ts"
 import {
-  clusterDnsProblems,
-  dnsService,
-  resolverProblems,
-  serviceNamedBy,
-  upstreamProblems,
-} from "../../diagnosis/rules/network/upstreams.ts"
-import type { Evidence, Gate } from "../contract.ts"
-import {
-  alone,
   cardOf,
   describe,
   fact,
   fieldOf,
   kubectl,
   listed,
+  namesakeEvidence,
   pair,
   requestCard,
   scopeCard,
-  namesakeEvidence,
-  words,
-  wordsOf,
+  type Evidence,
 } from "../../diagnosis/evidence.ts"
 import { specField, topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
+import { dnsService, podKey, podsIn, serviceAt } from "../../diagnosis/facts/pods.ts"
+import { serviceNamedBy } from "../../diagnosis/facts/upstreams.ts"
+import { words, wordsOf } from "../../diagnosis/phrases.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { upstreamProblems } from "../../diagnosis/rules/network/calls.ts"
+import { clusterDnsProblems, resolverProblems } from "../../diagnosis/rules/network/dns.ts"
+import type { Gate } from "../contract.ts"
 import { podsGate } from "./service-gates.ts"
 
 type Finding = Pick<Gate, "sentences" | "evidence">
@@ -37,31 +33,19 @@ type Finding = Pick<Gate, "sentences" | "evidence">
 export function resolverFinding(client: Pod | undefined, server: string, ctx: DiagnosisContext): Finding | undefined {
   const [problem] = client ? resolverProblems(client, ctx) : clusterDnsProblems(ctx)
   if (!problem) return undefined
-  const sentences = [wordsOf(problem)]
+  const [sentences, evidence] = [[wordsOf(problem)], evidenceOf(problem)]
   const dns = serviceAt(ctx, dnsService)
-  if (problem.say === "not/dns-down" && dns) {
-    const { sentences: [, cause] = [], evidence } = podsGate(dns, ctx) ?? {}
-    return { sentences: [...sentences, ...(cause ? [cause] : [])], evidence }
+  if (dns && problem.subject === dnsService) {
+    const pods = podsGate(dns, ctx)
+    return { sentences: [...sentences, ...(pods?.sentences.slice(1, 2) ?? [])], evidence: pods?.evidence }
   }
-  if (problem.say === "not/corefile")
-    return {
-      sentences,
-      evidence: {
-        cards: [{ kind: "ConfigMap", name: "coredns" }],
-        rows: [alone(fact("Corefile: kubernetes", undefined), true)],
-        field: { kind: "ConfigMap", name: "coredns", namespace: "kube-system", path: "data.Corefile" },
-        command: "kubectl get configmap coredns -n kube-system -o yaml",
-      },
-    }
-  if (!client || !dns || !["not/dns-policy", "not/name-server"].includes(problem.say)) return { sentences }
-  const command = `${kubectl(`exec ${client.metadata.name}`, client.metadata.namespace)} -- cat /etc/resolv.conf`
-  const rows = [
-    pair(fact("nameserver", server), fact("clusterIP", dns.spec?.clusterIP), false),
-    ...(client.spec.hostNetwork ? [alone(fact("hostNetwork", true))] : []),
-    alone(fact("dnsPolicy", client.spec.dnsPolicy), problem.say === "not/dns-policy"),
-  ]
-  const field = problem.say === "not/dns-policy" ? specField(client, "dnsPolicy", ctx) : undefined
-  return { sentences, evidence: { cards: [cardOf(client), cardOf(dns)], rows, field, command } }
+  if (!dns || !client || !evidence || problem.subject !== podKey(client)) return { sentences, evidence }
+  // Only the request shows which server was asked.
+  const servers = pair(fact("nameserver", server), fact("clusterIP", dns.spec?.clusterIP), false)
+  return {
+    sentences,
+    evidence: { ...evidence, cards: [cardOf(client), cardOf(dns)], rows: [servers, ...evidence.rows] },
+  }
 }
 
 /** A name for which the server has answered that it does not exist. Undefined if it would resolve now. */
@@ -81,7 +65,7 @@ export function unknownName(host: string, client: Pod, server: string, ctx: Diag
   const request = { kind: words("request-by"), name: client.metadata.name }
   const existing = listed(ctx.list("services", namespace).map(nameOf), name)
   return {
-    sentences: rootCauses(problems, [], ctx).slice(0, 1).map(wordsOf),
+    sentences: rootCauses(problems).slice(0, 1).map(wordsOf),
     evidence: namesakeEvidence(request, namespace, name, ctx.list("services")) ?? {
       cards: [request, scopeCard(namespace)],
       rows: [pair(fact("name", name), fact(words("all-of", { kind: "Service" }), existing), false)],

@@ -7,10 +7,11 @@ import { resolvePeer, resolvePort, type NetworkPolicy } from "../../../kubernete
 import type { Endpoint } from "../../../machine/net/host-network.ts"
 import { isPeer, isPort } from "../../../machine/net/policy-filter.ts"
 import type { Direction } from "../../../machine/net/policy-rules.ts"
-import type { DiagnosisContext } from "../../diagnosis/rule.ts"
+import { cardOf, describe, fact, fieldOf, labelTexts, listed, ownLabels, pair } from "../../diagnosis/evidence.ts"
 import { podsIn } from "../../diagnosis/facts/pods.ts"
+import { words } from "../../diagnosis/phrases.ts"
+import type { DiagnosisContext } from "../../diagnosis/rule.ts"
 import type { Gate } from "../contract.ts"
-import { cardOf, describe, fact, fieldOf, labelTexts, listed, ownLabels, pair, words } from "../../diagnosis/evidence.ts"
 
 /** What a node has decided about a connection's first packet. */
 export interface PolicyVerdict {

@@ -1,66 +1,30 @@
 // The gates between a Service and the server in one of its Pods, as they are now.
-import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
-import { fromMap, matches } from "../../../core/api/selectors.ts"
-import { textAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../../why/contract.ts"
 import { subjectOf } from "../../diagnosis/blockers.ts"
-import { rootCauses } from "../../diagnosis/root-causes.ts"
-import { keyOf, type DiagnosisContext } from "../../diagnosis/rule.ts"
+import { cardOf, fact, fieldOf, kubectl, listed, pair, type Card, type Evidence } from "../../diagnosis/evidence.ts"
 import {
   isLive,
-  isServing,
-  podsIn,
   selectedBy,
   serviceKey,
   targetPortOn,
-  workloadNameOf,
   withoutSuperseded,
   workloadsBehind,
   type Service,
   type ServicePort,
 } from "../../diagnosis/facts/pods.ts"
-import { endOf, leadingTrack, type Card, type Evidence, type Gate, type Row } from "../contract.ts"
+import { words, wordsOf } from "../../diagnosis/phrases.ts"
+import { rootCauses } from "../../diagnosis/root-causes.ts"
+import { keyOf, type DiagnosisContext } from "../../diagnosis/rule.ts"
+import { noSuchServicePort } from "../../diagnosis/rules/network/requested-port.ts"
 import {
-  alone,
-  cardOf,
-  describe,
-  fact,
-  fieldOf,
-  kubectl,
-  labelTexts,
-  listed,
-  ownLabels,
-  pair,
-  unreached,
-  showOpenPorts,
-  words,
-  wordsOf,
-} from "../../diagnosis/evidence.ts"
-import { allReasons } from "../../diagnosis/facts/pod-case.ts"
+  endpointsOf,
+  openPorts,
+  podsCard,
+  selectorRows,
+  targetPortEvidence,
+} from "../../diagnosis/rules/network/service-evidence.ts"
+import { endOf, leadingTrack, type Gate } from "../contract.ts"
 import { podTrack, workloadTracks } from "../pod/workload-tracks.ts"
-
-const podsCard = (pods: readonly Pod[]): Card =>
-  pods.length === 1 && pods[0]
-    ? cardOf(pods[0])
-    : { kind: words("count-pods-of", { count: pods.length }), name: [...new Set(pods.map(workloadNameOf))].join(", ") }
-
-const endpointsOf = (service: Service, ctx: DiagnosisContext): readonly Pod[] =>
-  selectedBy(ctx, service).filter((pod) =>
-    service.spec?.publishNotReadyAddresses ? isLive(pod) && pod.status.podIP !== undefined : isServing(pod),
-  )
-
-/** One row for each term of the selector. */
-function selectorRows({ spec }: Service, pod: Pod | undefined): readonly Row[] {
-  const own = ownLabels(pod?.metadata.labels)
-  return Object.entries(spec?.selector ?? {}).map(([key, value]) => {
-    const sameKey = own.filter((label) => label.startsWith(`${key}=`))
-    return pair(
-      fact("selector", `${key}=${value}`),
-      fact("labels", listed(sameKey.length > 0 ? sameKey : own)),
-      pod?.metadata.labels?.[key] === value,
-    )
-  })
-}
+import { gateAt, unreached } from "../tracks.ts"
 
 /** `port` is the one that a client asks for, by its number or name. */
 export function serviceGate(service: Service, port: number | string | undefined, from: Card, protocol = "TCP"): Gate {
@@ -92,7 +56,7 @@ export function serviceGate(service: Service, port: number | string | undefined,
     name: "service",
     state: "stopped",
     word: words("no-port", { port }),
-    sentences: [{ say: "not/service-port", about }],
+    sentences: [wordsOf(noSuchServicePort(about, serviceKey(service)))],
     evidence,
   }
 }
@@ -150,51 +114,9 @@ export function podsGate(service: Service, ctx: DiagnosisContext): Gate | undefi
   const track = leadingTrack({ tracks })
   const end = track && endOf(track)
   if (end) return { ...end, name: "pods", word, sentences: [words("no-ready-pod", { name }), ...end.sentences] }
-  const blockers = ctx.blockersOf(serviceKey(service))
-  const [cause] = rootCauses(blockers, [], ctx)
-  const evidence = selectorEvidence(
-    service,
-    blockers.find(({ say }) => say === "not/no-pod-matches"),
-    ctx,
-  )
-  const isElsewhere = evidence.field?.path === "metadata.namespace"
-  const sentences = [
-    isElsewhere ? words("pods-elsewhere", { name }) : cause ? wordsOf(cause) : words("no-ready-pod", { name }),
-  ]
-  return { name: "pods", state: "stopped", word: words("no-match"), sentences, evidence }
-}
-
-/** The selector beside the Pod that it was most likely meant for. */
-function selectorEvidence(service: Service, mismatch: Reason | undefined, ctx: DiagnosisContext): Evidence {
-  const { namespace = "" } = service.metadata
-  const elsewhere = podsIn(ctx).find(
-    (pod) =>
-      pod.metadata.namespace !== namespace && matches(fromMap(service.spec?.selector ?? {}), pod.metadata.labels),
-  )
-  const nearest = ctx.object(textAt(mismatch?.about, "nearest")) as Pod | undefined
-  const meant =
-    nearest && !(elsewhere && selectorRows(service, nearest).every(({ isWrong }) => isWrong)) ? nearest : elsewhere
-  if (meant && meant === elsewhere)
-    return {
-      cards: [cardOf(service), cardOf(meant)],
-      rows: [
-        ...selectorRows(service, meant),
-        pair(fact("namespace", namespace), fact("namespace", meant.metadata.namespace), false),
-      ],
-      field: fieldOf(service, "metadata.namespace"),
-      command: "kubectl get pods -A --show-labels",
-    }
-  const all = podsIn(ctx, namespace).flatMap(({ metadata }) => ownLabels(metadata.labels))
-  const rows = meant
-    ? selectorRows(service, meant)
-    : [pair(fact("selector", listed(labelTexts(service.spec?.selector))), fact("labels", listed(all)), false)]
-  const wrong = Object.keys(service.spec?.selector ?? {}).find((_, i) => rows[i]?.isWrong)
-  return {
-    cards: [cardOf(service), meant ? cardOf(meant) : { kind: words("pods-in"), name: namespace }],
-    rows,
-    field: fieldOf(service, `spec.selector${meant && wrong !== undefined ? `[${wrong}]` : ""}`),
-    command: kubectl("get pods --show-labels", namespace),
-  }
+  const [cause] = rootCauses(ctx.blockersOf(serviceKey(service)).filter(({ gate }) => gate !== "balancer"))
+  const stopped = { name: "pods", state: "stopped", word: words("no-match") } as const
+  return cause ? { ...gateAt("pods", cause), ...stopped } : { ...stopped, sentences: [words("no-ready-pod", { name })] }
 }
 
 /** Undefined if the Service has no ready Pod. `port` is the Service's own; without it, the first that fails is taken. */
@@ -202,67 +124,25 @@ export function portGate(service: Service, port: number | string | undefined, ct
   const ports = (service.spec?.ports ?? []).filter(
     (each) => port === undefined || each.port === port || each.name === port,
   )
-  const isAbout = ({ say, about }: Reason): boolean =>
-    say.startsWith("not/port-") && ports.some((each) => each.port === about["port"])
-  const cause = ctx.blockersOf(serviceKey(service)).find((each) => allReasons([each]).some(isAbout))
-  const problem = cause && allReasons([cause]).find(isAbout)
-  const used = ports.find((each) => each.port === problem?.about["port"]) ?? ports[0]
-  const ready = endpointsOf(service, ctx)
-  const pod = ready.find(({ metadata }) => metadata.name === problem?.about["pod"]) ?? ready[0]
+  const cause = ctx
+    .blockersOf(serviceKey(service))
+    .find(
+      ({ gate, about }) => gate === "port" && (!("port" in about) || ports.some((each) => each.port === about["port"])),
+    )
+  const [[used], [pod]] = [ports, endpointsOf(service, ctx)]
   if (!used || !pod) return undefined
-  const target = targetPortOn(pod, used)
-  const alike = ready.filter((each) => workloadNameOf(each) === workloadNameOf(pod))
-  const isTooWide = cause?.say === "not/selects-too-much"
-  const names = pod.spec.containers.flatMap((container) => container.ports?.flatMap(({ name }) => name ?? []) ?? [])
-  const isUdp = used.protocol === "UDP"
-  const asked = fact("targetPort", `${used.targetPort ?? used.port}${isUdp ? "/UDP" : ""}`)
-  const open = openPorts(pod, used.protocol ?? "TCP", ctx)
-  const row =
-    target === undefined
-      ? pair(asked, fact(words("port-names"), listed(names)), false)
-      : open
-        ? pair(asked, open, !cause)
-        : alone(asked)
-  const evidence: Evidence = {
-    cards: [cardOf(service), podsCard(alike)],
-    rows: [...selectorRows(service, pod), row],
-    field: fieldOf(
-      service,
-      isTooWide
-        ? "spec.selector"
-        : `spec.ports[${service.spec?.ports?.indexOf(used)}].${problem?.say === "not/port-protocol" ? "protocol" : "targetPort"}`,
-    ),
-    command: describe(service),
-  }
-  if (cause)
-    return {
-      name: "port",
-      state: "stopped",
-      word: words("refused"),
-      sentences: [wordsOf(cause)],
-      evidence:
-        problem?.say === "not/port-loopback"
-          ? { ...evidence, field: undefined, command: showOpenPorts(pod) }
-          : evidence,
-    }
+  if (cause) return { ...gateAt("port", cause), word: cause.word ?? words("refused") }
+  const target = targetPortOn(pod, used) ?? ""
   // Without a view of the machines, nobody knows which ports are open.
   return (
-    open && {
+    openPorts(pod, used.protocol ?? "TCP", ctx) && {
       name: "port",
       state: "passed",
       word: String(target),
-      sentences: [words("port-passed", { port: target ?? "" })],
-      evidence,
+      sentences: [words("port-passed", { port: target })],
+      evidence: targetPortEvidence({ service, port: used, pod, ctx }, true),
     }
   )
-}
-
-/** Undefined if that is not known. */
-export function openPorts(pod: Pod, protocol: string, { runtime }: DiagnosisContext): Row["right"] {
-  const ports = runtime?.listeningPorts(pod, protocol)
-  const loopback = (runtime?.loopbackPorts(pod) ?? []).map((port) => `127.0.0.1:${port}`)
-  const overTcp = protocol === "TCP" ? [] : (runtime?.listeningPorts(pod, "TCP") ?? []).map((port) => `${port}/TCP`)
-  return ports && fact(words("listens-on"), listed([...ports, ...loopback, ...overTcp]))
 }
 
 /** From the Service to the port of its Pods. */

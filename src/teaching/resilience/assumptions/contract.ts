@@ -1,6 +1,7 @@
 // A manifest is written for a cluster that has things which ours lacks. The test supplies them, and lists each as an
 // assumption. When the text has no fault, the reader's problem is one of these.
-import type { Field, GateName } from "../../path/contract.ts"
+import type { Field } from "../../diagnosis/evidence.ts"
+import type { GateName } from "../../diagnosis/gates.ts"
 
 /** What a reader can see on their own cluster. */
 export const symptoms = [

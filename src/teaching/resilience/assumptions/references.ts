@@ -1,7 +1,8 @@
 // The objects that those of a manifest refer to by name.
 import { listAt, nameOf, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
-import type { Field, GateName } from "../../path/contract.ts"
+import type { Field } from "../../diagnosis/evidence.ts"
+import type { GateName } from "../../diagnosis/gates.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
 import { containerPath, containersOf, podSpecOf, podSpecPath } from "../pod-specs.ts"
 import { fieldIn } from "./preparation.ts"

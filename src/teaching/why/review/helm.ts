@@ -1,9 +1,21 @@
 // Values that Helm ignores or drops without a word.
 import { releaseIn } from "../../../commands/helm/storage.ts"
 import { fromBase64 } from "../../../core/base/base64.ts"
-import { isObject, type Json } from "../../../core/base/json.ts"
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
+import { defineCause, type Cause } from "../../diagnosis/cause.ts"
 import { keysAt, remark, type ObjectRule } from "./work.ts"
+
+const unknownValue = defineCause("review/unknown-value", {
+  text: "Helm accepts any value, but the chart of the release {{name}} does not use these: {{values}}. helm show values lists those that it does.",
+  blames: true,
+  names: { value: "values" },
+})
+const droppedValue = defineCause("review/dropped-value", {
+  text: "The upgrade of {{name}} reset these values to the chart's defaults: {{values}}. If you meant to keep them, set them again.",
+  blames: true,
+  names: { value: "values" },
+})
 
 type Path = readonly string[]
 
@@ -33,7 +45,7 @@ export const ineffectiveValues: ObjectRule = (object, ctx) => {
   const previous = releaseIn(ctx.object(`secrets/${namespace}/sh.helm.release.v1.${name}.v${version - 1}`))
   const earlier = textAt(info, "description").startsWith("Upgrade") ? leavesOf(previous?.config) : []
   const dropped = earlier.filter((path) => isRead(path) && valueAt(config, path) === undefined)
-  const report = (say: string, paths: readonly Path[]): ReturnType<ObjectRule> =>
-    paths.length === 0 ? [] : [remark(say, object, { name, values: paths.map((path) => path.join(".")).join(", ") })]
-  return [...report("review/unknown-value", unread), ...report("review/dropped-value", dropped)]
+  const report = (cause: Cause, paths: readonly Path[]): ReturnType<ObjectRule> =>
+    paths.length === 0 ? [] : [remark(cause, object, { name, values: paths.map((path) => path.join(".")).join(", ") })]
+  return [...report(unknownValue, unread), ...report(droppedValue, dropped)]
 }

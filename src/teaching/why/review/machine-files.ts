@@ -1,18 +1,45 @@
 // Files that a learner has edited on a machine, and that have not taken effect.
 import { nameOf, text, textAt } from "../../../core/base/json-path.ts"
-import { readMapping } from "../../../machine/config/config-file.ts"
-import { prefixEnd } from "../../../core/base/table.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { prefixEnd } from "../../../core/base/table.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import { diskReaderOf } from "../../../core/sim/disk.ts"
 import type { Host } from "../../../core/sim/host.ts"
 import { watchedFolder } from "../../../kubernetes/kubelet/static-pods/static-pods.ts"
+import { readMapping } from "../../../machine/config/config-file.ts"
 import { containerdConfigPath } from "../../../machine/config/runtimes.ts"
 import { ownershipRoot, type Inode } from "../../../machine/containers/files/ownership.ts"
 import { exitErrorKey, type ExitError } from "../../../machine/containers/programs/startup.ts"
-import type { Reason } from "../contract.ts"
-import { reason } from "../../diagnosis/rule.ts"
+import { defineCause, type Cause, type Reason } from "../../diagnosis/cause.ts"
+import type { Values } from "../../diagnosis/phrases.ts"
 import { valuesNamed } from "./work.ts"
+
+export const awaitsRestart = defineCause("review/not-restarted", {
+  text: {
+    default:
+      "The {{program}} service on {{host}} has not been restarted since {{path}} was last written. A change needs a restart to take effect.",
+    static:
+      "The API server on {{host}} has not been restarted since {{path}} changed, and reads that file only when it starts. Restarting the kubelet or deleting the mirror Pod does not restart it.",
+  },
+  blames: true,
+  names: { command: "systemctl restart" },
+})
+const badManifest = defineCause("review/bad-manifest", {
+  text: "The kubelet on {{host}} rejects {{path}}: {{error}}",
+  blames: true,
+})
+const unwatched = defineCause("review/unwatched", {
+  text: {
+    default: "The kubelet on {{host}} does not read {{path}}. It runs the manifests in {{folder}}, its staticPodPath.",
+    system: "{{name}} on {{host}} stays stopped while its manifest is at {{path}}, outside {{folder}}.",
+  },
+  blames: true,
+  names: { value: "path" },
+})
+const stillRead = defineCause("review/still-read", {
+  text: "The kubelet on {{host}} also reads {{path}}. It runs the manifests in that directory whatever their extension, so keep copies elsewhere.",
+  blames: true,
+})
 
 interface Edit {
   readonly host: Host
@@ -35,8 +62,8 @@ export function reviewMachine(host: Host, since: Micros, epochMicros: number): r
     .flatMap((edit) => [...notRestarted(edit), ...manifestProblems(edit)])
 }
 
-const remark = (say: string, { host: { spec }, path }: Edit, about: Reason["about"] = {}): Reason =>
-  reason(say, { host: spec.name, path, ...about }, `hosts/${spec.name}`)
+const remark = (cause: Cause, { host: { spec }, path }: Edit, about: Values = {}): Reason =>
+  cause({ host: spec.name, path, ...about }, `hosts/${spec.name}`)
 
 function podIn(host: Host, path: string): JsonObject | undefined {
   const content = host.disk.view.get(path)
@@ -76,7 +103,7 @@ function notRestarted(edit: Edit): readonly Reason[] {
   const process = edit.host.actors.find((actor) => actor?.name === program && actor?.condition === "running")
   if (!process || process.since >= edit.at) return []
   return [
-    remark("review/not-restarted", edit, {
+    remark(awaitsRestart, edit, {
       program: process.name,
       context: program === "kube-apiserver" ? "static" : "",
     }),
@@ -88,15 +115,14 @@ function manifestProblems(edit: Edit): readonly Reason[] {
   const folder = watchedFolder(diskReaderOf(host))
   const isWatched = path.replace(/\/[^./][^/]*$/, "") === folder
   const error = host.disk.view.get(exitErrorKey(path)) as ExitError | undefined
-  if (error)
-    return [remark("review/bad-manifest", edit, { error: error.message.replace(`${path}: `, "").slice(0, errorMax) })]
+  if (error) return [remark(badManifest, edit, { error: error.message.replace(`${path}: `, "").slice(0, errorMax) })]
   const pod = podIn(host, path)
   if (!pod) return []
   if (!isWatched) {
     const isBackup = staticPodsOn(host).some((each) => nameOf(each) === nameOf(pod))
     const hasOriginal = host.disk.view.get(`${folder}/${nameOf(pod)}.yaml`) !== undefined
     const context = textAt(pod, "metadata", "namespace") === "kube-system" ? "system" : ""
-    return isBackup || hasOriginal ? [] : [remark("review/unwatched", edit, { folder, name: nameOf(pod), context })]
+    return isBackup || hasOriginal ? [] : [remark(unwatched, edit, { folder, name: nameOf(pod), context })]
   }
-  return /\.(ya?ml|json)$/.test(path) ? [] : [remark("review/still-read", edit)]
+  return /\.(ya?ml|json)$/.test(path) ? [] : [remark(stillRead, edit)]
 }

@@ -1,11 +1,40 @@
 // Selectors, policies and names that are valid, and match something other than what was meant.
-import { fromObject, matches, selectorText, type SelectorObject } from "../../../core/api/selectors.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
-import { isObject, type Json } from "../../../core/base/json.ts"
+import { fromObject, matches, selectorText, type SelectorObject } from "../../../core/api/selectors.ts"
 import { listAt, numberAt, textAt, valueAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../contract.ts"
+import { isObject, type Json } from "../../../core/base/json.ts"
+import { defineCause, type Reason } from "../../diagnosis/cause.ts"
 import { podsIn, selectedBy, targetPortOn, type Service } from "../../diagnosis/facts/pods.ts"
 import { keysAt, remark, valuesNamed, type ObjectRule } from "./work.ts"
+
+const selectsNothing = defineCause("review/selects-nothing", {
+  text: {
+    pods: "{{kind}} {{name}} applies to no Pod: none in the namespace {{namespace}} matches {{selector}}.",
+    namespaces:
+      "The namespaceSelector {{selector}} of {{kind}} {{name}} matches no namespace. A namespace has its name in the label kubernetes.io/metadata.name.",
+  },
+  blames: true,
+  names: { value: "selector" },
+})
+const separateItems = defineCause("review/split-peer", {
+  text: 'NetworkPolicy {{name}} has its namespaceSelector and its podSelector in separate items of "{{field}}", so a Pod needs to match only one. In the same item, both must match.',
+  blames: true,
+  names: { field: "namespaceSelector" },
+})
+const servicePort = defineCause("review/service-port", {
+  text: "NetworkPolicy {{name}} allows port {{port}}, which is a Service's port. A policy sees the Pod's port, the Service's targetPort.",
+  blames: true,
+  names: { field: "ports.port", value: "port" },
+})
+const shortName = defineCause("review/short-name", {
+  text: "The externalName {{target}} of Service {{name}} is not completed with search domains. Give the full name, which ends in .svc.cluster.local.",
+  blames: true,
+  names: { field: "externalName", value: "target" },
+})
+const noFallthrough = defineCause("review/fallthrough", {
+  text: "The hosts plugin in the Corefile has no fallthrough, so queries for other names never reach the other plugins.",
+  blames: true,
+})
 
 export const emptySelection: ObjectRule = (object, ctx) => {
   const check = (json: Json | undefined, plural: string, namespace?: string): readonly Reason[] => {
@@ -14,7 +43,7 @@ export const emptySelection: ObjectRule = (object, ctx) => {
     const candidates = ctx.list(plural, namespace) as readonly ApiObject[]
     if (candidates.some(({ metadata }) => matches(read.value, metadata.labels))) return []
     const about = { selector: selectorText(read.value), namespace: namespace ?? "", context: plural }
-    return [remark("review/selects-nothing", object, about)]
+    return [remark(selectsNothing, object, about)]
   }
   const field = object.kind === "PodDisruptionBudget" ? "selector" : "podSelector"
   return [
@@ -45,7 +74,7 @@ export const splitPeer: ObjectRule = (object, ctx) =>
             keysAt(peer, "podSelector").length > 0 &&
             !ownPods.some(({ metadata }) => selects(peer["podSelector"], metadata.labels)),
         )
-      return isSplit ? [remark("review/split-peer", object, { field })] : []
+      return isSplit ? [remark(separateItems, object, { field })] : []
     }),
   )
 
@@ -66,20 +95,18 @@ export const servicePortInPolicy: ObjectRule = (object, ctx) => {
   return forwards
     .filter(({ port, target }) => target > 0 && allowed.includes(port) && !allowed.includes(target))
     .filter(({ port }) => !forwards.some(({ target }) => target === port))
-    .map(({ port }) => remark("review/service-port", object, { port }))
+    .map(({ port }) => remark(servicePort, object, { port }))
 }
 
 export const shortExternalName: ObjectRule = (object, ctx) => {
   const target = textAt(object, "spec", "externalName")
   const [, service, namespace = object.metadata.namespace] = /^([^.]+)(?:\.([^.]+))?(?:\.svc)?$/.exec(target) ?? []
-  return service && ctx.object(`services/${namespace}/${service}`)
-    ? [remark("review/short-name", object, { target })]
-    : []
+  return service && ctx.object(`services/${namespace}/${service}`) ? [remark(shortName, object, { target })] : []
 }
 
 /** Without zones of its own, the plugin answers for the whole server block. */
 export const hostsWithoutFallthrough: ObjectRule = (object) => {
   const rootBlock = /^\.(:53)? *\{[^]*?^\}/m.exec(textAt(object, "data", "Corefile"))?.[0] ?? ""
   const plugin = /^\s*hosts *\{[^}]*/m.exec(rootBlock)?.[0]
-  return plugin && !plugin.includes("fallthrough") ? [remark("review/fallthrough", object)] : []
+  return plugin && !plugin.includes("fallthrough") ? [remark(noFallthrough, object)] : []
 }

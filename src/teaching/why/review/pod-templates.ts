@@ -1,8 +1,34 @@
 // Settings of a workload that do not reach its containers.
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { fromBase64 } from "../../../core/base/base64.ts"
 import { listAt, textAt } from "../../../core/base/json-path.ts"
+import { defineCause } from "../../diagnosis/cause.ts"
 import { containersOf, keysAt, podTemplateOf, recentWrites, remark, valuesNamed, type ObjectRule } from "./work.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
+
+export const notMounted = defineCause("review/unmounted", {
+  text: "{{kind}} {{name}} declares the volume {{volume}}, but no container has it in volumeMounts.",
+  blames: true,
+  names: { field: "volumeMounts" },
+})
+export const overridden = defineCause("review/overridden", {
+  text: "{{kind}} {{name}} also sets {{variable}} in env, which overrides the value from envFrom.",
+  blames: true,
+})
+export const unknownLabel = defineCause("review/node-label", {
+  text: "{{kind}} {{name}} requires the node label {{label}}, but no node has a label of that name.",
+  blames: true,
+  names: { value: "label" },
+})
+export const otherRegistry = defineCause("review/pull-secret", {
+  text: "The pull secret {{secret}} has no credentials for the server {{registry}}.",
+  blames: true,
+  names: { object: "secret", field: "docker-server" },
+})
+const editedPod = defineCause("review/edited-replica", {
+  text: "You changed Pod {{name}}, but {{ownerKind}} {{owner}} makes its Pods from its template. The change belongs there.",
+  blames: true,
+  names: { object: "name" },
+})
 
 export const unmountedVolume: ObjectRule = (object) => {
   const template = podTemplateOf(object)
@@ -11,9 +37,7 @@ export const unmountedVolume: ObjectRule = (object) => {
     ...listAt(template, "spec", "volumes").map((volume) => textAt(volume, "name")),
     ...listAt(object, "spec", "volumeClaimTemplates").map((claim) => textAt(claim, "metadata", "name")),
   ]
-  return declared
-    .filter((volume) => !mounted.includes(volume))
-    .map((volume) => remark("review/unmounted", object, { volume }))
+  return declared.filter((volume) => !mounted.includes(volume)).map((volume) => remark(notMounted, object, { volume }))
 }
 
 export const overriddenSource: ObjectRule = (object, ctx) =>
@@ -29,7 +53,7 @@ export const overriddenSource: ObjectRule = (object, ctx) =>
     return (isLearners ? listAt(container, "env") : [])
       .map((variable) => textAt(variable, "name"))
       .filter((variable) => imported.includes(variable))
-      .map((variable) => remark("review/overridden", object, { variable }))
+      .map((variable) => remark(overridden, object, { variable }))
   })
 
 export const unknownNodeLabel: ObjectRule = (object, ctx) => {
@@ -39,7 +63,7 @@ export const unknownNodeLabel: ObjectRule = (object, ctx) => {
     .map((expression) => textAt(expression, "key"))
   return [...keysAt(template, "spec", "nodeSelector"), ...required]
     .filter((label) => !ctx.list("nodes").some((node) => keysAt(node, "metadata", "labels").includes(label)))
-    .map((label) => remark("review/node-label", object, { label }))
+    .map((label) => remark(unknownLabel, object, { label }))
 }
 
 export const pullSecretForOtherRegistry: ObjectRule = (object, ctx) => {
@@ -53,7 +77,7 @@ export const pullSecretForOtherRegistry: ObjectRule = (object, ctx) => {
     const config = fromBase64(textAt(found, "data", ".dockerconfigjson") || textAt(found, "data", ".dockercfg"))
     const [registry] = registries
     if (!found || registry === undefined || [...registries, "*"].some((each) => config.includes(each))) return []
-    return [remark("review/pull-secret", object, { secret, registry })]
+    return [remark(otherRegistry, object, { secret, registry })]
   })
 }
 
@@ -66,5 +90,5 @@ export const editedReplica: ObjectRule = (object, ctx) => {
   )
   const parent = ctx.object(`replicasets/${object.metadata.namespace}/${controller.name}`) as ApiObject | undefined
   const owner = parent?.metadata.ownerReferences?.find((each) => each.controller) ?? controller
-  return isEdited ? [remark("review/edited-replica", object, { ownerKind: owner.kind, owner: owner.name })] : []
+  return isEdited ? [remark(editedPod, object, { ownerKind: owner.kind, owner: owner.name })] : []
 }

@@ -1,9 +1,32 @@
 // References to objects that do not exist, and new objects that nothing refers to.
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
-import type { Json } from "../../../core/base/json.ts"
 import { listAt, text, textAt, valueAt } from "../../../core/base/json-path.ts"
+import type { Json } from "../../../core/base/json.ts"
 import { gatewayGroup } from "../../../kubernetes/addons/gateway/types.ts"
+import { defineCause } from "../../diagnosis/cause.ts"
 import { isNew, keysAt, podTemplateOf, remark, valuesNamed, workloadResources, type ObjectRule } from "./work.ts"
+
+const missingTarget = defineCause("review/missing-target", {
+  text: "{{kind}} {{name}} names the {{targetKind}} {{target}} in {{field}}, which does not exist.",
+  blames: true,
+  names: { object: "target", value: "target" },
+})
+export const differentKeys = defineCause("review/mismatched-key", {
+  text: "The {{field}} of {{kind}} {{name}} needs the key {{entry}}, but {{targetKind}} {{target}} has only: {{keys}}. The two keys must match.",
+  blames: true,
+  names: { value: "entry" },
+})
+const clusterResource = defineCause("review/cluster-resource", {
+  text: "RoleBinding {{name}} cannot grant access to {{resource}}, which are in no namespace. That takes a ClusterRoleBinding.",
+  blames: true,
+})
+/** It blames nobody, because an object that nothing uses may be the first half of a solution. */
+const unused = defineCause("review/unused", {
+  text: {
+    default: "No Pod or Pod template refers to your new {{kind}} {{name}}.",
+    unbound: "Your new {{kind}} {{name}} has no effect, because no binding refers to it.",
+  },
+})
 
 interface Reference {
   readonly field: string
@@ -40,7 +63,7 @@ export const missingTargets: ObjectRule = (object, ctx) =>
     const kind = builtinRegistry.byName(targetKind.toLowerCase())
     const target = kind?.namespaced ? `${namespace || object.metadata.namespace}/${name}` : name
     const isMissing = kind && !ctx.object(`${kind.plural}/${target}`)
-    return isMissing ? [remark("review/missing-target", object, { field, targetKind, target })] : []
+    return isMissing ? [remark(missingTarget, object, { field, targetKind, target })] : []
   })
 
 const keySources = [
@@ -55,7 +78,7 @@ export const mismatchedKey: ObjectRule = (object, ctx) =>
       const [target, entry] = [textAt(reference, "name"), textAt(reference, "key")]
       const keys = keysAt(ctx.object(`${plural}/${object.metadata.namespace}/${target}`), "data")
       if (keys.length === 0 || keys.includes(entry) || valueAt(reference, ["optional"]) === true) return []
-      return [remark("review/mismatched-key", object, { field, entry, targetKind, target, keys: keys.join(", ") })]
+      return [remark(differentKeys, object, { field, entry, targetKind, target, keys: keys.join(", ") })]
     }),
   )
 
@@ -89,7 +112,7 @@ export const unusedObject: ObjectRule = (object, ctx) => {
     .flatMap((plural) => valuesNamed(ctx.list(plural, metadata.namespace), ...fields))
     .map((each) => text(each) || textAt(each, "name") || textAt(each, "secretName"))
   const context = resources.includes("pods") ? "" : "unbound"
-  return names.includes(metadata.name) ? [] : [remark("review/unused", object, { context })]
+  return names.includes(metadata.name) ? [] : [remark(unused, object, { context })]
 }
 
 /** A RoleBinding grants nothing outside its namespace. */
@@ -101,5 +124,5 @@ export const clusterResourceInNamespace: ObjectRule = (object, ctx) => {
   const resource = resources.find(
     (each) => !each.startsWith("namespaces") && builtinRegistry.byName(each.replace(/\/.*/, ""))?.namespaced === false,
   )
-  return resource === undefined ? [] : [remark("review/cluster-resource", object, { resource })]
+  return resource === undefined ? [] : [remark(clusterResource, object, { resource })]
 }

@@ -1,6 +1,6 @@
 // Reviews what a learner has changed. A failed check shows a symptom, and its cause is often a change without effect.
 import type { ApiObject } from "../../../core/api/meta.ts"
-import type { Reason } from "../contract.ts"
+import type { Reason } from "../../diagnosis/cause.ts"
 import { ineffectiveValues } from "./helm.ts"
 import {
   emptySelection,
@@ -11,12 +11,16 @@ import {
 } from "./network.ts"
 import {
   editedReplica,
+  notMounted,
+  otherRegistry,
+  overridden,
   overriddenSource,
   pullSecretForOtherRegistry,
+  unknownLabel,
   unknownNodeLabel,
   unmountedVolume,
 } from "./pod-templates.ts"
-import { clusterResourceInNamespace, mismatchedKey, missingTargets, unusedObject } from "./references.ts"
+import { clusterResourceInNamespace, differentKeys, mismatchedKey, missingTargets, unusedObject } from "./references.ts"
 import type { ObjectRule, ReviewContext } from "./work.ts"
 
 /** The rules that most surely point at a mistake come first. */
@@ -48,11 +52,11 @@ export function reviewObjects(objects: readonly ApiObject[], ctx: ReviewContext,
 
 /** The fields that a remark is about, where its values do not name them. */
 const fields: Readonly<Record<string, readonly string[]>> = {
-  "review/unmounted": ["volumes", "volumeMounts", "file"],
-  "review/mismatched-key": ["env"],
-  "review/overridden": ["env", "envFrom"],
-  "review/node-label": ["affinity", "nodeSelector", "node"],
-  "review/pull-secret": ["imagePullSecrets"],
+  [notMounted.key]: ["volumes", "volumeMounts", "file"],
+  [differentKeys.key]: ["env"],
+  [overridden.key]: ["env", "envFrom"],
+  [unknownLabel.key]: ["affinity", "nodeSelector", "node"],
+  [otherRegistry.key]: ["imagePullSecrets"],
 }
 
 export const fieldsOf = ({ say }: Reason): readonly string[] => fields[say] ?? []

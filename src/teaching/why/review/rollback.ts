@@ -1,6 +1,13 @@
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { listAt, numberAt, textAt } from "../../../core/base/json-path.ts"
+import { defineCause } from "../../diagnosis/cause.ts"
 import { remark, type ObjectRule } from "./work.ts"
+
+const brokenRevision = defineCause("review/broken-revision", {
+  text: "The revision that you rolled {{name}} back to is broken too. Revision {{revision}} worked, and --to-revision={{revision}} selects it.",
+  blames: true,
+  names: { command: "kubectl rollout undo" },
+})
 
 const annotationOf = (object: ApiObject, name: string): string =>
   textAt(object, "metadata", "annotations", `deployment.kubernetes.io/${name}`)
@@ -25,6 +32,6 @@ export const rollbackToBrokenRevision: ObjectRule = (object, ctx) => {
   const working = earlier.find(isReady)
   if (!current || !working || annotationOf(current, "revision-history") === "") return []
   return !isReady(current) && ownedBy(current, "pods").some(isFailing)
-    ? [remark("review/broken-revision", object, { revision: annotationOf(working, "revision") })]
+    ? [remark(brokenRevision, object, { revision: annotationOf(working, "revision") })]
     : []
 }

@@ -1,11 +1,12 @@
 // The objects that a learner has created or changed during a task.
 import type { ApiObject } from "../../../core/api/meta.ts"
-import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { listAt, textAt, valueAt } from "../../../core/base/json-path.ts"
+import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import type { Micros } from "../../../core/base/time.ts"
-import type { Reason } from "../contract.ts"
-import { keyOf, reason, sinceOf } from "../../diagnosis/rule.ts"
+import type { Cause, Reason } from "../../diagnosis/cause.ts"
 import type { ClusterSnapshot } from "../../diagnosis/facts/snapshot.ts"
+import type { Values } from "../../diagnosis/phrases.ts"
+import { keyOf, sinceOf } from "../../diagnosis/rule.ts"
 
 export interface ReviewContext extends ClusterSnapshot {
   /** When the task began. */
@@ -63,8 +64,8 @@ export function changedObjects(ctx: ReviewContext): readonly ApiObject[] {
 }
 
 /** A reason about an object. Its message can use `kind` and `name`. */
-export const remark = (say: string, object: ApiObject, about: Reason["about"] = {}): Reason =>
-  reason(say, { kind: object.kind, name: object.metadata.name, ...about }, keyOf(object))
+export const remark = (cause: Cause, object: ApiObject, about: Values = {}): Reason =>
+  cause({ kind: object.kind, name: object.metadata.name, ...about }, keyOf(object))
 
 /** A Pod itself, or the Pod template of a workload. */
 export const podTemplateOf = (object: ApiObject): Json | undefined =>

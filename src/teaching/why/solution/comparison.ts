@@ -1,6 +1,5 @@
 import type { Claim } from "../../../world/scenarios/findings/claim.ts"
-import type { Reason } from "../contract.ts"
-import { reason } from "../../diagnosis/rule.ts"
+import { reason, type Reason } from "../../diagnosis/cause.ts"
 
 /**
  * Where the learner's work differs from the model solution in a way that a failed check depends on.

@@ -1,9 +1,9 @@
 // Names the mistake among the fields and lines that had to change before a check passed.
-import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
 import { nameOf, textAt } from "../../../core/base/json-path.ts"
+import { equalJson, isObject, type Json } from "../../../core/base/json.ts"
 import { blame, type Claim } from "../../../world/scenarios/findings/claim.ts"
 import { code, flowYaml } from "../../../world/scenarios/findings/wording.ts"
-import type { Reason } from "../contract.ts"
+import type { Reason } from "../../diagnosis/cause.ts"
 import { labelOf } from "./blend.ts"
 import { changesIn, isExtra, isMissing, isUntouched, isWhole, substituteFor, type Change } from "./changes.ts"
 import { say, type Comparison, type NamedMistake } from "./comparison.ts"

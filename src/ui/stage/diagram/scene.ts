@@ -6,6 +6,8 @@ import type { Scene } from "../../cluster/engine/diagram.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { noVisits } from "./visits/flow-links.ts"
 
+import type { MessageKey } from "../../../messages/format.ts"
+
 /** True inside the read-only diagram of the branch that is shown beside the current one. */
 export const OtherBranchContext = createContext(false)
 
@@ -22,7 +24,9 @@ export const useGraph = (): ObjectGraph => useScene(({ diagram }) => diagram.gra
 export const useVisits = (): Visits => useScene(({ diagram }) => diagram.visits ?? noVisits)
 
 export const factText = (t: Text, fact: Fact | undefined): string =>
-  typeof fact === "object" ? t(`views>fact>${fact.say}`, fact.about) : (fact ?? "")
+  typeof fact === "object"
+    ? t(`views>fact>${fact.say}` as MessageKey, { ...fact.about, defaultValue: fact.template })
+    : (fact ?? "")
 
 /** Joins the non-empty parts of an accessible name. */
 export const sentences = (...parts: readonly (string | false | undefined)[]): string =>

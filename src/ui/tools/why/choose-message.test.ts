@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { translateMessage as t } from "../../../messages/format.ts"
-import { reason } from "../../../teaching/diagnosis/rule.ts"
+import { reason } from "../../../teaching/diagnosis/cause.ts"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import { blame } from "../../../world/scenarios/findings/claim.ts"
 import { chooseMessage, type Message } from "./choose-message.ts"

@@ -2,9 +2,9 @@
 import { textAt } from "../../../core/base/json-path.ts"
 import { causesText } from "../../../messages/explanation-text.ts"
 import type { Text } from "../../../messages/format.ts"
+import { isCause, type Reason } from "../../../teaching/diagnosis/cause.ts"
 import { givesAway } from "../../../teaching/lessons/giveaways.ts"
-import { claimsOf } from "../../../teaching/why/claims.ts"
-import type { Reason } from "../../../teaching/why/contract.ts"
+import { commandFailed, notApplied, notBuilt } from "../../../teaching/why/review/unused-work.ts"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
 import type { Message } from "./choose-message.ts"
 import { claimsInError, plainError } from "./plain-error.ts"
@@ -62,33 +62,20 @@ const findingMessage = ({ text, answer, claims, comparesValues, isOfTest }: Goal
   claims,
 })
 
-/** Until these files are used, the cluster does not have the learner's latest work. */
-const unusedFiles: ReadonlySet<string> = new Set(["review/not-applied", "review/not-built"])
-
 function causeMessage(t: Text, cause: Reason): Message {
-  const { say, about } = cause
-  if (say === "review/failed") {
+  const { say, about, claim, logsCommand } = cause
+  if (isCause(cause, commandFailed)) {
     const output = textAt(about, "error")
     const text = plainError(t, output)
     const claims = text === undefined ? [] : claimsInError(output)
     return { rank: "refused", source: "failure", text: text ?? t("why>error>command"), output, claims }
   }
-  // An object that nothing uses may only be the first half of a solution.
-  const isMistake = say.startsWith("review/") && !say.startsWith("review/unused")
   return {
-    rank: unusedFiles.has(say) ? "refused" : "observed",
-    source: isMistake ? "review" : "diagnosis",
-    text:
-      say === "not/ended"
-        ? `${causesText([cause])} ${t("why>goal>logs", { command: logsCommand(cause) })}`
-        : causesText([cause]),
+    // Until these files are used, the cluster does not have the learner's latest work.
+    rank: isCause(cause, notApplied, notBuilt) ? "refused" : "observed",
+    source: claim?.type === "blame" ? "review" : "diagnosis",
+    text: causesText([cause]) + (logsCommand ? ` ${t("why>goal>logs", { command: logsCommand })}` : ""),
     rule: say,
-    claims: claimsOf(cause),
+    claims: claim && (claim.field ?? claim.value ?? claim.object ?? claim.command) ? [claim] : [],
   }
-}
-
-/** An exit code says little. */
-function logsCommand({ subject }: Reason): string {
-  const [, namespace = "default", pod] = subject.split("/")
-  return `kubectl logs ${pod}${namespace === "default" ? "" : ` -n ${namespace}`}`
 }

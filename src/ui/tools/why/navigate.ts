@@ -1,8 +1,12 @@
+import { create } from "zustand"
 import type { Micros } from "../../../core/base/time.ts"
 import { selectionIdOf } from "../../cluster/engine/selection-id.ts"
 import { seek } from "../../cluster/engine/connection.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { moveSelection } from "../../view-state/settings.ts"
+
+/** Set while the reader visits the moment of a cause, so that the explanation which led there stays as it is. */
+export const useCauseVisit = create(() => ({ isVisiting: false }))
 
 /**
  * Selects the object or machine that a sentence of a "Why?" explanation is about in the diagram, keeping the
@@ -19,5 +23,7 @@ export function selectSubject(subject: string): void {
  */
 export function goToCause(at: Micros | undefined, subject: string): void {
   selectSubject(subject)
-  if (at !== undefined && !isLive) seek(at)
+  if (at === undefined || isLive) return
+  useCauseVisit.setState({ isVisiting: true })
+  seek(at)
 }

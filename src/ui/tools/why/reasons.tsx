@@ -1,14 +1,14 @@
-import type { Reason } from "../../../teaching/why/contract.ts"
 import { lineText } from "../../../messages/format.ts"
+import type { Reason } from "../../../teaching/diagnosis/cause.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { isLive } from "../../platform/is-live.ts"
-import { useText } from "../../widgets/text.ts"
 import { clockText } from "../../platform/time.ts"
+import { useText } from "../../widgets/text.ts"
 import { goToCause, selectSubject } from "./navigate.ts"
 
 /** A tree of reasons. The nodes that rejected a Pod are shown as a table. */
 export function Reasons({ reasons, top = false }: { readonly reasons: readonly Reason[]; readonly top?: boolean }) {
-  const refusals = reasons.filter(({ say }) => say === "not/node-refuses")
+  const refusals = reasons.filter(({ about }) => "plugin" in about)
   const others = reasons.filter((reason) => !refusals.includes(reason))
   return (
     <>

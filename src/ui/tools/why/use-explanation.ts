@@ -4,6 +4,8 @@ import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 
+import { useCauseVisit } from "./navigate.ts"
+
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
  * replaying history to find the answer.
@@ -22,8 +24,11 @@ export interface ExplanationState {
   readonly askedAt: Micros
 }
 
-/** The explanation for a question, as of the time when it was asked. On another branch, it is asked again. */
-export function useExplanation(question: Question): ExplanationState & { readonly again: () => void } {
+/**
+ * The explanation for a question. It is asked again on another branch, after a rewind, and when `stage` changes, so that
+ * it is about the same moment as the path above it.
+ */
+export function useExplanation(question: Question, stage: string): ExplanationState & { readonly again: () => void } {
   const branch = useWorld((state) => state.branch)
   const [asking, setAsking] = useState(0)
   const [answer, setAnswer] = useState<ExplanationState>(() => ({
@@ -33,6 +38,7 @@ export function useExplanation(question: Question): ExplanationState & { readonl
   }))
   useEffect(() => {
     let open = true
+    useCauseVisit.setState({ isVisiting: false })
     const askedAt = world.getState().now
     const update = (state: ExplanationState["state"], explanation?: Explanation): void => {
       if (open) setAnswer({ state, explanation, askedAt })
@@ -50,5 +56,14 @@ export function useExplanation(question: Question): ExplanationState & { readonl
     }
     // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
   }, [asking, branch])
-  return { ...answer, again: () => setAsking((count) => count + 1) }
+  const again = (): void => setAsking((count) => count + 1)
+  const isVisiting = useCauseVisit((visit) => visit.isVisiting)
+  const isRewound = useWorld(({ now }) => now < answer.askedAt) && question.type !== "event"
+  const [seen, setSeen] = useState<{ readonly stage: string; readonly rewoundFrom?: Micros }>({ stage })
+  const isOutdated = (seen.stage !== stage && seen.stage !== "") || (isRewound && seen.rewoundFrom !== answer.askedAt)
+  if (!isVisiting && (isOutdated || seen.stage !== stage)) {
+    setSeen({ stage, ...(isRewound && { rewoundFrom: answer.askedAt }) })
+    if (isOutdated) again()
+  }
+  return { ...answer, again }
 }

@@ -15,6 +15,8 @@ import { useObjectPath } from "./use-object-path.ts"
 import { endOf, leadingTrack, type Path } from "../../../worker/protocol/path.ts"
 import { closeWhy } from "../../view-state/settings.ts"
 
+import { useCauseVisit } from "./navigate.ts"
+
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {
   const t = useText()
@@ -64,17 +66,25 @@ function Answer({ asked }: { readonly asked: WhyQuestion }) {
   const { question } = asked
   // It needs no replay, so it is there before the chains of causes.
   const path = useObjectPath(question.type === "object" ? question.key : undefined)
+  const isVisiting = useCauseVisit((visit) => visit.isVisiting)
   return (
     <>
-      {path && (
+      {path && !isVisiting && (
         <div className="mt-2 mb-4 border-b border-line pb-4">
           <LivePath path={path} />
         </div>
       )}
-      <Causes asked={asked} said={path ? sentencesShownBy(path) : []} />
+      <Causes
+        asked={asked}
+        said={path && !isVisiting ? sentencesShownBy(path) : []}
+        stage={path ? stageOf(path) : ""}
+      />
     </>
   )
 }
+
+/** Where each track ends. */
+const stageOf = ({ tracks }: Path): string => tracks.map((track) => endOf(track)?.name ?? "complete").join()
 
 function sentencesShownBy(path: Path): readonly string[] {
   const track = leadingTrack(path)
@@ -82,10 +92,16 @@ function sentencesShownBy(path: Path): readonly string[] {
   return sentences.flatMap((each) => (typeof each === "string" ? [] : each.say))
 }
 
-/** `said` has the keys of the sentences that a path above has given. */
-function Causes({ asked, said }: { readonly asked: WhyQuestion; readonly said: readonly string[] }) {
+interface CausesProps {
+  readonly asked: WhyQuestion
+  /** The keys of the sentences that a path above has given. */
+  readonly said: readonly string[]
+  readonly stage: string
+}
+
+function Causes({ asked, said, stage }: CausesProps) {
   const t = useText()
-  const { state, explanation, askedAt, again } = useExplanation(asked.question)
+  const { state, explanation, askedAt, again } = useExplanation(asked.question, stage)
   switch (state) {
     case "asked":
       return null

@@ -1,13 +1,16 @@
 // When a learner is told why a goal is not met is decided only here.
 import { never, seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
+import { isCause } from "../../../teaching/diagnosis/cause.ts"
+import { givenValues, proseOf } from "../../../teaching/lessons/task-text.ts"
+import { differentKeys } from "../../../teaching/why/review/references.ts"
 import type { Finding } from "../../../world/scenarios/findings/contract.ts"
 import { runnerStateIn } from "../../../world/scenarios/run-state.ts"
 import type { GoalView } from "../../../world/scenarios/view.ts"
-import type { GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
 import { isUnscored } from "../../knowledge/policy.ts"
+import type { GoalQuestion, GoalReport, ScenarioRunView } from "../../protocol/scenario.ts"
+import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import type { SessionState } from "../session-state.ts"
-import { givenValues, proseOf } from "../../../teaching/lessons/task-text.ts"
 import { actionsOf, isAnswer, isChange, latestAttempt, unobservedActions, type Action } from "./attempts.ts"
 import {
   adviceIn,
@@ -21,12 +24,11 @@ import {
 } from "./diagnose-goal.ts"
 import type { Retest } from "./forecast.ts"
 import { replayPassedTest } from "./passed-trial.ts"
+import { compareWithLesson, failedVariant, pathOfCheck, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
 import { isScripted } from "./scripted-faults.ts"
 import { Settling } from "./settling.ts"
 import { ShownTrials } from "./shown-trials.ts"
 import { endOfSteps, taskStart } from "./task-start.ts"
-import { compareWithLesson, failedVariant, pathOfCheck, reportOnCheck, withReview } from "./review-attempt.on-demand.ts"
-import { viewTestHistory } from "../../views/history/history-facts.on-demand.ts"
 import { failedTestCopy } from "./test-copies.ts"
 
 /** "Why?" describes the present, which says little about a goal that failed longer ago than this. */
@@ -150,7 +152,7 @@ export class GoalFeedback {
     const { comparison, ...rest } = await compareWithLesson(this.#state, task, goal, actions)
     const report = makeReport()
     // Of two keys that must match, it would blame the one that differs from the solution's, although that is valid.
-    const isMismatch = report.causes.some(({ say }) => say === "review/mismatched-key")
+    const isMismatch = report.causes.some((cause) => isCause(cause, differentKeys))
     const shown = withheld(report, `${proseOf(task)} ${givenValues(task)}`)
     return { ...shown, ...rest, ...(comparison && !isMismatch && { comparison }) }
   }

@@ -2,9 +2,9 @@
 import { textAt } from "../../../core/base/json-path.ts"
 import { micros, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import type { Reason } from "../../../teaching/why/contract.ts"
+import { isCause, type Reason } from "../../../teaching/diagnosis/cause.ts"
 import { apiSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
-import { reviewMachine } from "../../../teaching/why/review/machine-files.ts"
+import { awaitsRestart, reviewMachine } from "../../../teaching/why/review/machine-files.ts"
 import { fieldsOf, reviewObjects } from "../../../teaching/why/review/review.ts"
 import { changedObjects } from "../../../teaching/why/review/work.ts"
 import type { TaskView } from "../../../world/scenarios/task-view.ts"
@@ -54,7 +54,7 @@ export function withReview<Diagnosis extends GoalDiagnosis>(
     ...unusedFiles(kernel, commands, ctx).filter(({ about }) => isMeantForUse(textAt(about, "path"))),
     ...hosts
       .flatMap((host) => reviewMachine(host, since, ctx.epochMicros))
-      .filter(({ say }) => !(isUpgrading && say === "review/not-restarted")),
+      .filter((remark) => !(isUpgrading && isCause(remark, awaitsRestart))),
     ...reviewObjects(objects, ctx, feedback),
   ])
     .filter((remark) => !task || checkFor(remark, task, kernel) === question.goal)

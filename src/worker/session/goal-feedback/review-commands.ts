@@ -1,18 +1,18 @@
 // Commands that a learner may believe to have changed the cluster, and that have not.
+import type { ApiObject } from "../../../core/api/meta.ts"
 import { equalJson } from "../../../core/base/json.ts"
 import { prefixEnd } from "../../../core/base/table.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { modifiedKey } from "../../../machine/terminal/permissions.ts"
-import type { Reason } from "../../../teaching/why/contract.ts"
-import { reason } from "../../../teaching/diagnosis/rule.ts"
+import { callsIn, commandsIn } from "../../../teaching/coach/command-line.ts"
+import { changes } from "../../../teaching/coach/intention.ts"
+import type { Reason } from "../../../teaching/diagnosis/cause.ts"
 import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { isApplied } from "../../../teaching/why/review/applied.ts"
-import { errorOf } from "../../../world/cluster/outcomes.ts"
-import { changes } from "../../../teaching/coach/intention.ts"
-import { callsIn, commandsIn } from "../../../teaching/coach/command-line.ts"
-import type { ApiObject } from "../../../core/api/meta.ts"
 import { rollbackToBrokenRevision } from "../../../teaching/why/review/rollback.ts"
+import { commandFailed, notApplied, notBuilt } from "../../../teaching/why/review/unused-work.ts"
 import type { ReviewContext } from "../../../teaching/why/review/work.ts"
+import { errorOf } from "../../../world/cluster/outcomes.ts"
 import { isChange, isGiven, type Action } from "./attempts.ts"
 
 const errorMax = 260
@@ -51,7 +51,7 @@ export function failureOf(kernel: Kernel, { input: { body } }: Action): readonly
     .replaceAll(/^error: |\s+/gim, " ")
     .trim()
   if (error === "") return []
-  return [reason("review/failed", { error: error.length > errorMax ? `${error.slice(0, errorMax)}…` : error }, "")]
+  return [commandFailed({ error: error.length > errorMax ? `${error.slice(0, errorMax)}…` : error }, "")]
 }
 
 /** A rollback that only removes fields leaves no trace in `managedFields`, so it is found by its command. */
@@ -80,9 +80,9 @@ export function unusedFiles(kernel: Kernel, actions: readonly Action[], cluster:
     .flatMap(([key]) => {
       const path = key.slice(prefix.length)
       if (isInRepository(home + path)) return []
-      if (path.endsWith("Dockerfile")) return [reason("review/not-built", { path }, "")]
+      if (path.endsWith("Dockerfile")) return [notBuilt({ path }, "")]
       const text = String(disk.get(home + path))
-      return isToBeApplied(path, text) && !isApplied(text, cluster) ? [reason("review/not-applied", { path }, "")] : []
+      return isToBeApplied(path, text) && !isApplied(text, cluster) ? [notApplied({ path }, "")] : []
     })
 }
 

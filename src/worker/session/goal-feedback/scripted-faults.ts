@@ -1,49 +1,66 @@
 // A fault that a lesson shows is the premise of its task, so a diagnosis does not blame it.
 import { textAt } from "../../../core/base/json-path.ts"
-import type { Reason } from "../../../teaching/why/contract.ts"
+import { isCause, type Cause, type Reason } from "../../../teaching/diagnosis/cause.ts"
+import { dnsDown } from "../../../teaching/diagnosis/rules/network/dns.ts"
+import { cloudApiDown, instanceGone } from "../../../teaching/diagnosis/rules/node/cloud.ts"
+import { componentDown } from "../../../teaching/diagnosis/rules/node/components.ts"
+import { noRoute, staleProxyRules } from "../../../teaching/diagnosis/rules/node/node-network.ts"
+import {
+  machineFails,
+  nodeSilent,
+  nodeUnknown,
+  reportsNotReady,
+} from "../../../teaching/diagnosis/rules/node/node-not-ready.ts"
+import { exited, outOfMemory } from "../../../teaching/diagnosis/rules/pod/exits.ts"
+import { registryDown } from "../../../teaching/diagnosis/rules/pod/image.ts"
+import { kubeletSilent } from "../../../teaching/diagnosis/rules/pod/lost-node.ts"
+import { killedByProbe, probeFails, probeUnhealthy } from "../../../teaching/diagnosis/rules/pod/probes.ts"
+import { csiNodeDown } from "../../../teaching/diagnosis/rules/storage/attachments.ts"
+import { csiControllerDown } from "../../../teaching/diagnosis/rules/storage/driver.ts"
 import type { StepView } from "../../../world/scenarios/view.ts"
 
-const silentNode = ["not/machine", "not/node-silent", "not/node-unknown", "not/node-not-ready", "not/kubelet-silent"]
-const lostMachine = [...silentNode, "not/part", "not/instance-gone"]
-const failingProbe = ["not/probe", "not/killed", "cause/probe-unhealthy"]
+const onSilentNode = [machineFails, nodeSilent, nodeUnknown, reportsNotReady, kubeletSilent]
+const lostMachine = [...onSilentNode, componentDown, instanceGone]
+const failingProbe = [probeFails, killedByProbe, probeUnhealthy]
 
 /** What "Why?" reports for each fault that it can see. */
-const symptoms: Readonly<Partial<Record<StepView["act"], readonly string[]>>> = {
+const symptoms: Readonly<Partial<Record<StepView["act"], readonly Pick<Cause, "key">[]>>> = {
   KernelHang: lostMachine,
   NodeCrash: lostMachine,
   SpotReclaim: lostMachine,
   ZoneOutage: lostMachine,
   Partition: lostMachine,
   AsymmetricPartition: lostMachine,
-  KubeletDown: silentNode,
-  RuntimeDown: silentNode,
-  APIUnavailable: ["not/part"],
-  DNSFailure: ["not/dns-down"],
-  CloudAPIOutage: ["not/cloud-api"],
-  CSIControllerDown: ["not/csi-controller"],
-  CSINodePluginDown: ["not/csi-node"],
-  SchedulerDown: ["not/part"],
-  ControllerManagerDown: ["not/part"],
-  CloudControllerManagerDown: ["not/part"],
-  EtcdMemberLoss: ["not/part"],
-  EtcdQuorumLoss: ["not/part"],
-  RegistryOutage: ["cause/registry-down"],
-  StaleProxyRules: ["not/stale-rules"],
-  RouteLoss: ["not/no-route"],
+  KubeletDown: onSilentNode,
+  RuntimeDown: onSilentNode,
+  APIUnavailable: [componentDown],
+  DNSFailure: [dnsDown],
+  CloudAPIOutage: [cloudApiDown],
+  CSIControllerDown: [csiControllerDown],
+  CSINodePluginDown: [csiNodeDown],
+  SchedulerDown: [componentDown],
+  ControllerManagerDown: [componentDown],
+  CloudControllerManagerDown: [componentDown],
+  EtcdMemberLoss: [componentDown],
+  EtcdQuorumLoss: [componentDown],
+  RegistryOutage: [registryDown],
+  StaleProxyRules: [staleProxyRules],
+  RouteLoss: [noRoute],
   ReadinessFail: failingProbe,
   LivenessFail: failingProbe,
   ServerHang: failingProbe,
-  CrashLoop: ["not/ended"],
-  MemoryLeak: ["cause/out-of-memory"],
+  CrashLoop: [exited],
+  MemoryLeak: [outOfMemory],
 }
 
 /** Whether one of the `shown` steps is a fault that lasts, and explains the cause. */
-export function isScripted({ say, subject, about }: Reason, shown: readonly StepView[]): boolean {
+export function isScripted(cause: Reason, shown: readonly StepView[]): boolean {
+  const { subject, about } = cause
   const machine = /^(?:nodes|hosts)\/([^/]+)/.exec(subject)?.[1] ?? textAt(about, "node")
   return shown.some(
     ({ act, machines, recoveredAt }) =>
       (recoveredAt === undefined || act === "SpotReclaim") &&
-      symptoms[act]?.includes(say) === true &&
+      isCause(cause, ...(symptoms[act] ?? [])) &&
       (machine === "" || machines.includes(machine)),
   )
 }

@@ -1,8 +1,8 @@
 // Which gates of a track were passed only because of an assumption.
 import { listAt, nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { words } from "../../../teaching/diagnosis/phrases.ts"
 import type { Gate, Track } from "../../../teaching/path/contract.ts"
-import { words } from "../../../teaching/diagnosis/evidence.ts"
 import type { Assumption, Choices } from "../../../teaching/resilience/assumptions/contract.ts"
 import type { Preparation } from "../../../teaching/resilience/assumptions/preparation.ts"
 import { routedServices, selects } from "../../../teaching/resilience/assumptions/services.ts"

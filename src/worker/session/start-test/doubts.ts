@@ -2,7 +2,8 @@
 import type { JsonObject } from "../../../core/base/json.ts"
 import { referenceOf } from "../../../machine/containers/images/index.ts"
 import { isMisspelling } from "../../../machine/containers/images/misspellings.ts"
-import type { Gate, Words } from "../../../teaching/path/contract.ts"
+import type { Words } from "../../../teaching/diagnosis/phrases.ts"
+import type { Gate } from "../../../teaching/path/contract.ts"
 import type { Assumption } from "../../../teaching/resilience/assumptions/contract.ts"
 import { claimsIn, referencesOf } from "../../../teaching/resilience/assumptions/references.ts"
 import type { RunTrack } from "./run.ts"
@@ -11,8 +12,6 @@ import type { RunTrack } from "./run.ts"
 export type Doubt = Assumption | boolean
 
 export const keyOf = (words: Words | undefined): string => (typeof words === "object" ? words.say : "")
-
-export const hasCause = ({ sentences }: Gate, key: RegExp): boolean => sentences.some((each) => key.test(keyOf(each)))
 
 const valuesOf = ({ evidence }: Gate): readonly Words[] =>
   (evidence?.rows ?? []).flatMap(({ left, right }) => [left?.value ?? "", right?.value ?? ""])
@@ -28,7 +27,14 @@ const outsideError =
 const hasClaim = (object: JsonObject): boolean =>
   claimsIn(object).length > 0 || referencesOf(object).some(({ kind }) => kind === "PersistentVolumeClaim")
 
-export function doubtAbout(gate: Gate, { assumptions, object }: Pick<RunTrack, "assumptions" | "object">): Doubt {
+type Circumstances = Pick<RunTrack, "assumptions" | "object">
+
+export function doubtAbout(gate: Gate, circumstances: Circumstances): Doubt {
+  const certainty = gate.cause?.certainty
+  return certainty !== "certain" && (doubtAt(gate, circumstances) || certainty === "doubtful")
+}
+
+function doubtAt(gate: Gate, { assumptions, object }: Circumstances): Doubt {
   const path = gate.evidence?.field?.path ?? ""
   const otherInput = assumptions.find(({ changesInput }) => changesInput)
   const standIn = (control: Assumption["control"]): Assumption | undefined =>
@@ -41,16 +47,11 @@ export function doubtAbout(gate: Gate, { assumptions, object }: Pick<RunTrack, "
     case "validation":
     case "etcd":
       return false
-    // A stand-in answers a webhook's calls, and a workload may have no Pods on purpose.
+    // A stand-in answers a webhook's calls.
     case "created":
     case "mutation":
     case "admission":
-      return (
-        !gate.evidence ||
-        quotes(gate, /webhook/) ||
-        gate.evidence.cards[0].kind === "Webhook" ||
-        hasCause(gate, /scaled-to-zero|suspended|paused/)
-      )
+      return !gate.evidence || quotes(gate, /webhook/) || gate.evidence.cards[0].kind === "Webhook"
     // The text's own claims and volumes must fit each other. Most other reasons are about our nodes.
     case "scheduled":
       return !/claimName|accessModes|storage|volumeName|volumeMode/.test(path)
@@ -65,17 +66,11 @@ export function doubtAbout(gate: Gate, { assumptions, object }: Pick<RunTrack, "
       return reference !== undefined && !isMisspelling(reference.repository)
     }
     case "port":
-      if (hasCause(gate, /port-name/)) return false
-      return (
-        standIn("port") ??
-        otherInput ??
-        (hasCause(gate, /too-much/) || valuesOf(gate).some((value) => keyOf(value) === "path/none"))
-      )
+      return standIn("port") ?? otherInput ?? valuesOf(gate).some((value) => keyOf(value) === "path/none")
     case "init":
     case "running":
     case "ready":
     case "completed":
-      if (hasCause(gate, /unsplit-command/)) return false
       return (
         otherInput ??
         (standIn("exitCode") !== undefined ||

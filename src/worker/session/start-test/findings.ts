@@ -1,10 +1,10 @@
 // Turns the stops of a run into findings.
-import { focusOf, type Gate, type Words } from "../../../teaching/path/contract.ts"
-import { words } from "../../../teaching/diagnosis/evidence.ts"
+import { words, type Words } from "../../../teaching/diagnosis/phrases.ts"
+import { focusOf, type Gate } from "../../../teaching/path/contract.ts"
 import type { Assumption } from "../../../teaching/resilience/assumptions/contract.ts"
 import { fieldIn } from "../../../teaching/resilience/assumptions/preparation.ts"
 import type { Finding } from "../../protocol/start-test.ts"
-import { doubtAbout, hasCause, keyOf } from "./doubts.ts"
+import { doubtAbout, keyOf } from "./doubts.ts"
 import { forReader, type Reader } from "./for-reader.ts"
 import type { Run } from "./run.ts"
 
@@ -14,9 +14,8 @@ export function findingsIn({ tracks, choices, assumptions: all }: Run, reader: R
     const gate = focusOf(track)
     if (!gate || (gate.state !== "stopped" && !gate.isSuspect)) return []
     // The workload's own track has the reason.
-    if (hasCause(gate, /^path\/no-ready-pod/) && gate.sentences.length > 1) return []
-    // The Pods of a Job have done their work, and its Service was only for that time.
-    if (hasCause(gate, /^not\/all-ended/)) return []
+    if (gate.name === "pods" && gate.cause && !gate.cause.subject.startsWith("services/")) return []
+    if (gate.cause?.certainty === "harmless") return []
     // The reader has said that their cluster is like this. Whether Pods are created does not depend on a stand-in.
     const isCause = ({ id, control }: Assumption): boolean =>
       choices[id] !== undefined && (control === "withdraw" || gate.name !== "created")
@@ -32,7 +31,7 @@ export function findingsIn({ tracks, choices, assumptions: all }: Run, reader: R
 /** The list of findings shows only sentences, and an exit code alone says little. */
 function withLog(gate: Gate): readonly Words[] {
   const line = gate.evidence?.rows.find(({ left }) => keyOf(left?.label) === "path/last-log")?.left?.value
-  return typeof line === "string" && hasCause(gate, /^not\/ended/)
+  return typeof line === "string" && gate.cause?.logsCommand
     ? [...gate.sentences, words("log-says", { line })]
     : gate.sentences
 }

@@ -1,7 +1,9 @@
 // Rewrites a track of the test's cluster for the owner of the text, whose own cluster has other Pods.
 import { nameOf } from "../../../core/base/json-path.ts"
 import { mapStrings, type JsonObject } from "../../../core/base/json.ts"
-import type { Evidence, Fact, Field, Gate, Track, Words } from "../../../teaching/path/contract.ts"
+import type { Evidence, Fact, Field } from "../../../teaching/diagnosis/evidence.ts"
+import type { Words } from "../../../teaching/diagnosis/phrases.ts"
+import type { Gate, Track } from "../../../teaching/path/contract.ts"
 import { podsOf } from "../../../teaching/resilience/assumptions/images.ts"
 import { kindOf } from "../../../teaching/resilience/manifest.ts"
 import { podSpecOf } from "../../../teaching/resilience/pod-specs.ts"

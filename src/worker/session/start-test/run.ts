@@ -1,14 +1,14 @@
 // One run of a manifest, until each of its paths has an end.
 import { probesOf } from "../../../core/api/images/stand-in.ts"
-import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import { nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { gatewayGroup } from "../../../kubernetes/addons/gateway/types.ts"
 import { quoted } from "../../../machine/shell/index.ts"
+import { clusterSnapshot, type ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { apiTrack } from "../../../teaching/path/api/api-track.ts"
-import { autoscalerTrack } from "../../../teaching/path/autoscaler-track.ts"
 import { endOf, focusOf, type Track } from "../../../teaching/path/contract.ts"
 import { objectPath } from "../../../teaching/path/object-path.ts"
 import { ownObjects } from "../../../teaching/resilience/application.ts"
@@ -18,8 +18,6 @@ import type { Preparation } from "../../../teaching/resilience/assumptions/prepa
 import { kindOf, namespaceOf } from "../../../teaching/resilience/manifest.ts"
 import { containersOf } from "../../../teaching/resilience/pod-specs.ts"
 import { startCluster, type TestCluster } from "../../../teaching/resilience/test-cluster.ts"
-import { contextOf } from "../../../teaching/diagnosis/blockers.ts"
-import { clusterSnapshot, type ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { viewHosts } from "../../observers/host-view.ts"
 import { assumptionsBehind, withAssumedGates, workloadsBehind } from "./assumed-gates.ts"
 import { refusedTrack, trackIdOf } from "./refused-track.ts"
@@ -111,7 +109,6 @@ function keyOf(object: JsonObject): string | undefined {
 function tracksOf(object: JsonObject, snapshot: ClusterSnapshot): readonly Track[] {
   const key = keyOf(object)
   if (key === undefined) return []
-  if (kindOf(object) === "HorizontalPodAutoscaler") return autoscalerTrack(key, contextOf(snapshot))
   const tracks = objectPath(key, snapshot)?.tracks ?? []
   const isRoute = kindOf(object) === "Ingress" || kindOf(object) === "HTTPRoute"
   return tracks.map((track) =>

@@ -12,7 +12,10 @@ export interface Reference {
   readonly reversed?: boolean
 }
 
-/** The content of an object's box and its edges. Edges from owners are added for every kind. */
+/**
+ * The content of an object's box and its edges. Edges from owners are added for every kind. `problem` is for a symptom
+ * that has no diagnosis, and the words of a cause replace it.
+ */
 export interface Description extends Partial<
   Pick<
     GraphObject,

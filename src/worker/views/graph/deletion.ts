@@ -6,18 +6,10 @@ import { pluralOf, type ObjectIndex } from "./object-index.ts"
 const terminating = "Terminating"
 
 /** What a deletion replaces on the card of any kind. */
-export function deletionOf({ kind, metadata }: ApiObject, status: GraphObject["status"]): Partial<GraphObject> {
+export function deletionOf({ metadata }: ApiObject, status: GraphObject["status"]): Partial<GraphObject> {
   if (!metadata.deletionTimestamp) return {}
   const saysSo = typeof status === "string" && status.startsWith(terminating)
-  const { finalizers = [] } = metadata
-  // A Pod waits for its containers first, and its card says what holds those up.
-  const awaitsFinalizers = kind !== "Pod" && finalizers.length > 0
-  return {
-    ...(!saysSo && { look: "terminating", status: terminating, count: terminating }),
-    ...(awaitsFinalizers && {
-      problem: { say: "awaitsFinalizers", about: { count: finalizers.length, names: finalizers.join(", ") } },
-    }),
-  }
+  return saysSo ? {} : { look: "terminating", status: terminating, count: terminating }
 }
 
 export function terminatingFrames({ all }: ObjectIndex): readonly string[] {

@@ -1,34 +1,35 @@
-import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import type { Tables } from "../../../machine/net/netfilter.ts"
+import { contextOf } from "../../../teaching/diagnosis/blockers.ts"
+import { dnsService } from "../../../teaching/diagnosis/facts/pods.ts"
+import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { isCustom } from "../../../world/cluster/etcd-keys.ts"
 import type { DiagramRequest, Fact, GraphEdge, GraphObject, HeldImage, ObjectGraph } from "../../protocol/diagram.ts"
+import type { Degradations } from "../degradations.ts"
+import { nodeStatus } from "../node-view.ts"
 import type { ObjectTracker } from "../object-changes.ts"
+import type { PodActivity } from "../pod-activity.ts"
 import { allocationOf } from "./allocation.ts"
+import { callsBetween } from "./calls.ts"
+import { withPortlessEndpoints } from "./closed-port.ts"
 import type { GraphKind, Reference } from "./contract.ts"
+import { deletionOf, terminatingFrames } from "./deletion.ts"
+import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
+import { selectorOf, versionOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
+import { diagnosed } from "./diagnosed.ts"
+import { withHelmReleases } from "./helm-releases.ts"
 import { customResource } from "./kinds/custom-resource.ts"
 import { graphKindOf } from "./kinds/index.ts"
 import { hiddenAddonPermissions } from "./kinds/rbac.ts"
-import { ObjectIndex, pluralOf } from "./object-index.ts"
-import type { Degradations } from "../degradations.ts"
-import { withClosedPort, withPortlessEndpoints } from "./closed-port.ts"
-import type { RuntimeFacts } from "../../../teaching/diagnosis/facts/runtime-facts.ts"
-import { withStopReason, type ProbeReader } from "../probes.ts"
-import type { PodActivity } from "../pod-activity.ts"
-import { callsBetween } from "./calls.ts"
-import { deletionOf, terminatingFrames } from "./deletion.ts"
-import { selectorOf, versionOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
-import { edgesByRules } from "./service-rules.ts"
-import type { Tables } from "../../../machine/net/netfilter.ts"
-import { nodeStatus } from "../node-view.ts"
-import type { JsonObject } from "../../../core/base/json.ts"
-import { withHelmReleases } from "./helm-releases.ts"
 import { withPodLoads } from "./load.ts"
+import { ObjectIndex, pluralOf } from "./object-index.ts"
+import { edgesByRules } from "./service-rules.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
 export const podsMax = 220
 export const othersMax = 400
-const clusterDns = "services/kube-system/kube-dns"
 
 interface Described {
   readonly object: GraphObject
@@ -39,9 +40,8 @@ interface GraphOptions extends Pick<
   DiagramRequest,
   "hiddenNames" | "include" | "withoutPods" | "withoutCauses" | "marks"
 > {
-  /** What only the machines know. */
-  readonly runtime?: RuntimeFacts | undefined
-  readonly probes?: ProbeReader | undefined
+  /** What the diagnoses may see. Without it, cards name no causes. */
+  readonly cluster?: ClusterSnapshot | undefined
   readonly delivery?: DeliveryFacts | undefined
   /** The netfilter tables of the nodes, by name. */
   readonly tables?: ReadonlyMap<string, Tables> | undefined
@@ -70,8 +70,7 @@ export function viewGraph(
     include = [],
     withoutPods = false,
     withoutCauses = false,
-    runtime,
-    probes,
+    cluster,
     delivery,
     tables = new Map(),
     pushed = [],
@@ -98,32 +97,25 @@ export function viewGraph(
     ...visible.filter((key) => pluralOf(key) !== "pods").slice(0, othersMax),
     ...visible.filter((key) => pluralOf(key) === "pods").slice(0, podsMax),
   ]
+  const ctx = cluster && !withoutCauses ? contextOf(cluster) : undefined
+  function explain(card: GraphObject): GraphObject {
+    if (withoutCauses) return withoutCause(card)
+    const own = ctx ? diagnosed(card, ctx) : card
+    if (own.role !== "pod") return own
+    const [first] = degradations[index.all.get(own.key)?.metadata.uid ?? ""] ?? []
+    const problem = own.problem ?? (own.look === "ready" ? strain?.[own.key] : undefined)
+    return { ...own, ...(problem && { problem }), ...(first && { detail: { say: first.kind } }) }
+  }
   const described = keys
     .flatMap((key) => describeObject(key, objects, index) ?? [])
-    .map((each): Described => {
-      if (withoutCauses) return { ...each, object: withoutCause(each.object) }
-      if (runtime && each.object.role === "service" && each.object.look !== "terminating")
-        return { ...each, object: withClosedPort(each.object, each.references, index, runtime) }
-      if (each.object.role !== "pod") return each
-      const pod = index.all.get(each.object.key) as Pod
-      const card = withStopReason(each.object, pod, {
-        kills: objects.probeKillsOf(pod),
-        missingProgram: objects.missingProgramOf(pod),
-        workers: probes?.(pod) ?? [],
-      })
-      const [first] = degradations[pod.metadata.uid ?? ""] ?? []
-      const problem = card.problem ?? (card.look === "ready" ? strain?.[card.key] : undefined)
-      return {
-        ...each,
-        object: { ...card, ...(problem && { problem }), ...(first && { detail: { say: first.kind } }) },
-      }
-    })
+    .map((each): Described => ({ ...each, object: explain(each.object) }))
   // A DNS outage breaks every application, so it shows even while kube-system is hidden.
-  const dns = keys.includes(clusterDns) ? undefined : describeObject(clusterDns, objects, index)
-  if (dns?.object.problem) described.push(dns)
+  const dns = keys.includes(dnsService) ? undefined : describeObject(dnsService, objects, index)
+  if (dns?.object.problem) described.push({ ...dns, object: ctx ? diagnosed(dns.object, ctx) : dns.object })
   const declared = connect(described, index)
   // A node that has lost contact keeps old rules, which say nothing about the others.
   const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
+  const runtime = withoutPods ? undefined : cluster?.runtime
   const explained = withoutCauses
     ? declared.objects
     : withMovedTags(runtime ? withPortlessEndpoints(declared, index, runtime) : declared.objects, index, pushed)

@@ -1,5 +1,6 @@
 import type { Container, Pod, Volume } from "../../../core/api/kinds/core/pod/types.ts"
 import { claimNameOf } from "../../../core/api/rules/volume-matching.ts"
+import { notFoundCard } from "../../../teaching/diagnosis/rules/cards.ts"
 import type { Fact } from "../../protocol/diagram.ts"
 import type { ObjectIndex } from "./object-index.ts"
 
@@ -54,5 +55,5 @@ export const podDependencies = (pod: Pod): readonly Dependency[] => [
 /** Names the first required dependency that does not exist. */
 export function missingDependency(dependencies: readonly Dependency[], index: ObjectIndex): Fact | undefined {
   const missing = dependencies.find(({ key, optional }) => !optional && !index.all.has(key))
-  return missing && { say: "notFound", about: { kind: missing.kind, name: missing.name } }
+  return missing && notFoundCard({ kind: missing.kind, name: missing.name })
 }

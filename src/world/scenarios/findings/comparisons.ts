@@ -89,6 +89,10 @@ export function countedBy({ actual, expected }: Comparison): Part | undefined {
   return (actual.method || actual.function) === "size" ? actual.operands[0] : undefined
 }
 
+/** The call of `endpoints` in `pod.ip in endpoints(…).addresses`. */
+export const endpointsSoughtBy = ({ actual, expected, relation, desired }: Comparison): Part | undefined =>
+  relation === "in" && desired && accessOf(actual)?.key === "ip" ? callBehind(expected, "endpoints") : undefined
+
 export function comparisonStatement(ctx: EvalContext, comparison: Comparison): Statement | undefined {
   const { actual, expected, relation, desired } = comparison
   const should = expectation(comparison)
@@ -99,7 +103,7 @@ export function comparisonStatement(ctx: EvalContext, comparison: Comparison): S
     const service = serviceReadiness(ctx, ...stringArguments(whole))
     return service.leads?.length && having !== "have more than 0" ? { ...service, should: having } : service
   }
-  const endpoints = relation === "in" && desired && key === "ip" ? callBehind(expected, "endpoints") : undefined
+  const endpoints = endpointsSoughtBy(comparison)
   if (endpoints && whole) return notAnEndpoint(ctx, objectOf(whole) ?? {}, ...stringArguments(endpoints))
   if (whole?.function === "traffic")
     return key === "p50" || key === "p99"

@@ -9,7 +9,15 @@ import { valueIn } from "../conditions/vocabulary.ts"
 import { isMarker } from "../preserve/mentions.ts"
 import type { Condition } from "../script/reader.ts"
 import { errorStatement, lookupOf } from "./absence.ts"
-import { comparisonOf, comparisonStatement, countedBy, expectation, isTooLow, type Comparison } from "./comparisons.ts"
+import {
+  comparisonOf,
+  comparisonStatement,
+  countedBy,
+  endpointsSoughtBy,
+  expectation,
+  isTooLow,
+  type Comparison,
+} from "./comparisons.ts"
 import type { Finding, Part, Statement } from "./contract.ts"
 import { missingObject } from "./near-misses.ts"
 import {
@@ -107,7 +115,9 @@ function statementOf(
     return comparison && placeOf(comparison.actual) ? { ...statement, should: expectation(comparison) } : statement
   }
   if (!comparison) return predicateStatement(ctx, term, desired)
-  if (!among || isAboutOneItem(among, comparison)) return comparisonStatement(ctx, comparison)
+  // The addresses of Pods say nothing about why a Service does not select them.
+  if (!among || isAboutOneItem(among, comparison) || endpointsSoughtBy(comparison))
+    return comparisonStatement(ctx, comparison)
   return culprit.hasAlternative ? undefined : noItemFits(ctx, among, comparison)
 }
 

@@ -14,6 +14,10 @@ import { leadsTo } from "./leads.ts"
 import { labelled, titleOf } from "./places.ts"
 import { code, inNamespace, labelsText, listed } from "./wording.ts"
 
+import { closestMatch } from "../../../core/api/rules/closest-match.ts"
+
+import { parseLabelSelector } from "../../../core/api/label-parser.ts"
+
 const workloads = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob"]
 
 /** Kinds that are mistaken for each other. A Service with the name of a Deployment is no mistake. */
@@ -130,13 +134,10 @@ export function nothingSelected(ctx: EvalContext, kindName: string, selector: st
   const elsewhere = matching(made, selector).filter(
     ({ metadata }) => selector !== "" || [namespace, metadata.namespace].includes("default"),
   )
-  const value = /=([\w.-]+)/.exec(selector)?.[1]
-  const mislabelled = made.filter(
-    ({ metadata: { name, labels = {}, namespace: own = namespace } }) =>
-      own === namespace &&
-      value !== undefined &&
-      (name.startsWith(value) || Object.values(labels).some((each) => each === value || isNear(each, value))),
-  )
+  const parsed = parseLabelSelector(selector)
+  const here = made.filter(({ metadata: { namespace: own = namespace } }) => own === namespace)
+  const near = parsed.ok ? closestMatch(parsed.value, here) : undefined
+  const mislabelled = near && !near.isWeak ? [near.object] : []
   const [closest] = owners.length > 0 ? [] : [...elsewhere.map(whereabouts), ...mislabelled.map(withLabels)]
   return {
     found: `There is no ${kind.kind}${labelled(selector)}${kind.namespaced ? inNamespace(namespace) : ""}`,

@@ -75,14 +75,22 @@ export function serviceReadiness(ctx: EvalContext, name = "", namespace = "defau
 }
 
 export function notAnEndpoint(ctx: EvalContext, pod: JsonObject, name = "", namespace = "default"): Statement {
-  const service = ctx.reader.store?.object(kinds.services, name, namespace)
-  if (!service) return missingObject(ctx, "Service", name, namespace)
+  const { store } = ctx.reader
+  const service = store?.object(kinds.services, name, namespace)
+  if (!store || !service) return missingObject(ctx, "Service", name, namespace)
   if (!podFacts.of(pod, 0)["ready"]) return podNotReady(ctx, pod)
   const [labels, selector] = [valueAt(pod, ["metadata", "labels"]), valueAt(service, ["spec", "selector"])].map(
     labelsText,
   )
+  if (numberAt(endpointsOf(store.objects(kinds.endpointSlices, namespace), name), "ready") === 0)
+    return {
+      found: `${titleOf(service)} has no ready endpoints`,
+      details: [`Its selector is ${selector}, and the labels of ${titleOf(pod)} are ${labels}.`],
+      leads: leadsTo(ctx, service),
+    }
   return {
     found: `${titleOf(pod)} is not an endpoint of ${titleOf(service)}`,
     details: [`The Pod's labels are ${labels}, and the Service's selector is ${selector}.`],
+    leads: leadsTo(ctx, service),
   }
 }

@@ -124,7 +124,7 @@ function route(server: Proxy, request: IncomingHttp): void {
   const listener = listenerFor(config, port, host)
   const matched = listener && ruleFor(listener, host, request)
   const chosen = matched && { object: matched.route, rule: `matches: ${JSON.stringify(matched.match)}` }
-  server.reportRoute({ kind: "HTTPRoute", host, path: request.path, ...chosen })
+  server.reportRoute({ kind: "HTTPRoute", host, path: request.path, request, ...chosen })
   if (!matched) return finish(server, unrouted, http(404, "no route matches this request\n"))
 
   const { rule, match } = matched

@@ -51,20 +51,55 @@ const rankOf = ({ path, method, headers = [], queryParams = [] }: Match): readon
   queryParams.length,
 ]
 
-function isMatch({ path, method, headers = [], queryParams = [] }: Match, request: WebRequest): boolean {
-  const [requestPath, query] = splitTarget(request.path)
-  const sent = new Map(Object.entries({ host: request.host, "user-agent": request.agent, ...request.headers }))
+const isMatch = (match: Match, request: RoutedRequest): boolean =>
+  matchesPath(match.path, splitTarget(request.path)[0]) && conditionsOf(match, request).every(({ isMet }) => isMet)
+
+export type RoutedRequest = Pick<WebRequest, "path" | "method" | "host" | "agent" | "headers">
+
+/** What a match asks of a request beside its path. */
+export interface MatchCondition {
+  readonly type: "method" | "header" | "query"
+  /** "" for the method. */
+  readonly name: string
+  readonly wanted: string
+  readonly sent: string | undefined
+  readonly isMet: boolean
+  /** Its path in the match. */
+  readonly field: string
+}
+
+export function conditionsOf(
+  { method, headers = [], queryParams = [] }: Match,
+  request: RoutedRequest,
+): readonly MatchCondition[] {
+  if (method === undefined && headers.length + queryParams.length === 0) return []
+  const [, query] = splitTarget(request.path)
+  const sentHeaders = new Map(Object.entries({ host: request.host, "user-agent": request.agent, ...request.headers }))
   const parameter = (name: string): string | undefined =>
     query
       .split("&")
       .find((pair) => pair.startsWith(`${name}=`))
       ?.slice(name.length + 1)
-  return (
-    matchesPath(path, requestPath) &&
-    (method === undefined || method === (request.method ?? "GET")) &&
-    headers.every((header) => matchesValue(header, sent.get(header.name.toLowerCase()))) &&
-    queryParams.every((each) => matchesValue(each, parameter(each.name)))
-  )
+  const condition = (
+    type: MatchCondition["type"],
+    field: string,
+    wanted: ValueMatch,
+    sent?: string,
+  ): MatchCondition => ({
+    type,
+    name: wanted.name,
+    wanted: wanted.value,
+    sent,
+    isMet: matchesValue(wanted, sent),
+    field,
+  })
+  return [
+    ...(method === undefined
+      ? []
+      : [condition("method", "method", { name: "", value: method }, request.method ?? "GET")]),
+    ...headers.map((each, i) => condition("header", `headers[${i}]`, each, sentHeaders.get(each.name.toLowerCase()))),
+    ...queryParams.map((each, i) => condition("query", `queryParams[${i}]`, each, parameter(each.name))),
+  ]
 }
 
 function matchesPath({ type = "PathPrefix", value = "/" }: Match["path"] = {}, path: string): boolean {

@@ -13,21 +13,55 @@ import {
   type Subject,
 } from "../../../../core/api/rbac/policy.ts"
 import { resourcePath, ruleAllows, type Action, type PolicyRule } from "../../../../core/api/rbac/rules.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { reason } from "../../rule.ts"
+import { defineCause, type Cause, type Details, type Reason } from "../../cause.ts"
+import type { Evidence } from "../../evidence.ts"
+import type { Values } from "../../phrases.ts"
+import type { Rule } from "../../rule.ts"
+import { notFoundCard } from "../cards.ts"
+import { bindingKey, namespaceEvidence, refusalByRoles, subjectEvidence } from "./role-evidence.ts"
+
+const noGrant = defineCause("not/no-grant", {
+  text: {
+    default: "No RoleBinding in {{namespace}} and no ClusterRoleBinding lets {{user}} {{verb}} {{resource}}.",
+    cluster: "No ClusterRoleBinding lets {{user}} {{verb}} {{resource}} at the cluster scope.",
+  },
+})
+const grantedSince = defineCause("not/granted-since", {
+  text: "No binding allowed it at the time. {{binding}} does now.",
+})
+const otherNamespace = defineCause("not/other-namespace", {
+  text: "{{binding}} grants this only in the namespace {{namespace}}.",
+})
+const roleMissing = defineCause("not/role-missing", {
+  text: "{{binding}} refers to {{role}}, which does not exist.",
+})
+const otherNames = defineCause("not/other-names", {
+  text: "{{role}}, granted by {{binding}}, allows this only for the {{resource}} named {{names}}.",
+})
+const otherVerbs = defineCause("not/other-verbs", {
+  text: "{{role}}, granted by {{binding}}, allows only {{verbs}} on {{resource}}.",
+})
+const otherGroup = defineCause("not/other-group", {
+  text: '{{role}}, granted by {{binding}}, lists {{resource}} under another API group than "{{group}}".',
+})
+const otherSubject = defineCause("not/other-subject", {
+  text: "{{binding}} grants this to {{subject}}, which is a different subject.",
+})
 
 const nearMissesMax = 4
 
 export function whyForbidden(policy: Policy, user: Identity, action: Action): readonly Reason[] {
   const granted = findGrant(policy, user, action)
-  if (granted) return [aboutBinding("not/granted-since", granted.binding)]
+  if (granted) return [aboutBinding(grantedSince, granted.binding)]
   const applicable = grantsOf(policy, user, action.namespace)
   const elsewhere = allGrantsOf(policy, user).filter(
     (grant) => !applicable.includes(grant) && roleAllows(grant.role, action),
   )
   const nearMisses = [
     ...applicable.flatMap((grant) => shortfall(grant, action)),
-    ...elsewhere.map(({ binding }) => aboutBinding("not/other-namespace", binding)),
+    ...elsewhere.map(({ binding }) =>
+      aboutBinding(otherNamespace, binding, {}, { evidence: () => namespaceEvidence(binding, user, action) }),
+    ),
     ...policy.bindings.flatMap((binding) => wrongSubject(policy, binding, user, action)),
   ]
   const about = {
@@ -37,27 +71,39 @@ export function whyForbidden(policy: Policy, user: Identity, action: Action): re
     namespace: action.namespace,
     context: action.namespace === "" ? "cluster" : "",
   }
-  return [reason("not/no-grant", about, ""), ...nearMisses.slice(0, nearMissesMax)]
+  const evidence = (): Evidence | undefined => refusalByRoles(policy, user, action, nearMisses[0])
+  return [noGrant(about, "", { evidence }), ...nearMisses.slice(0, nearMissesMax)]
 }
 
-function aboutBinding(say: string, { kind, metadata, roleRef }: Binding, more: Reason["about"] = {}): Reason {
-  const { name, namespace = "" } = metadata
-  const key = namespace === "" ? `clusterrolebindings/${name}` : `rolebindings/${namespace}/${name}`
-  return reason(say, { binding: `${kind} ${name}`, role: `${roleRef.kind} ${roleRef.name}`, namespace, ...more }, key)
+function aboutBinding(cause: Cause, binding: Binding, more: Values = {}, details: Details = {}): Reason {
+  const { kind, metadata, roleRef } = binding
+  const about = { binding: `${kind} ${metadata.name}`, role: `${roleRef.kind} ${roleRef.name}` }
+  return cause({ ...about, namespace: metadata.namespace ?? "", ...more }, bindingKey(binding), details)
+}
+
+/** A binding grants nothing until its role exists. */
+export const bindingWithoutRole: Rule = {
+  kinds: ["RoleBinding", "ClusterRoleBinding"],
+  reasons({ object, namespace }, ctx) {
+    const binding = object as unknown as Binding
+    const { kind, name } = binding.roleRef
+    const exists = ctx.object(kind === "Role" ? `roles/${namespace}/${name}` : `clusterroles/${name}`) !== undefined
+    return exists ? [] : [aboutBinding(roleMissing, binding, {}, { card: notFoundCard({ kind, name }) })]
+  },
 }
 
 /** The one field by which a rule of a bound role misses the action. */
 function shortfall({ binding, role }: Grant, action: Action): readonly Reason[] {
-  if (!role) return [aboutBinding("not/role-missing", binding)]
+  if (!role) return [aboutBinding(roleMissing, binding)]
   const allowedWith = (change: Partial<PolicyRule>): readonly PolicyRule[] =>
     (role.rules ?? []).filter((rule) => action.isResourceRequest && ruleAllows({ ...rule, ...change }, action))
   const resource = resourcePath(action)
   const verbs = new Set(allowedWith({ verbs: ["*"] }).flatMap((rule) => rule.verbs))
   const names = allowedWith({ resourceNames: [] }).flatMap((rule) => rule.resourceNames ?? [])
-  if (names.length > 0) return [aboutBinding("not/other-names", binding, { resource, names: names.join(", ") })]
-  if (verbs.size > 0) return [aboutBinding("not/other-verbs", binding, { resource, verbs: [...verbs].join(", ") })]
+  if (names.length > 0) return [aboutBinding(otherNames, binding, { resource, names: names.join(", ") })]
+  if (verbs.size > 0) return [aboutBinding(otherVerbs, binding, { resource, verbs: [...verbs].join(", ") })]
   const isOtherGroup = allowedWith({ apiGroups: ["*"] }).some(({ resources }) => resources?.includes(resource))
-  return isOtherGroup ? [aboutBinding("not/other-group", binding, { resource, group: action.apiGroup })] : []
+  return isOtherGroup ? [aboutBinding(otherGroup, binding, { resource, group: action.apiGroup })] : []
 }
 
 /** A binding that would allow the action, for a subject that looks like a misspelling of this user. */
@@ -71,5 +117,6 @@ function wrongSubject(policy: Policy, binding: Binding, user: Identity, action: 
   const subject = binding.subjects?.find(resembles)
   if (!subject) return []
   const home = subject.kind === "ServiceAccount" ? `${subject.namespace || namespace}/` : ""
-  return [aboutBinding("not/other-subject", binding, { subject: `${subject.kind} ${home}${subject.name}` })]
+  const evidence = (): Evidence => subjectEvidence(binding, user, action)
+  return [aboutBinding(otherSubject, binding, { subject: `${subject.kind} ${home}${subject.name}` }, { evidence })]
 }

@@ -2,8 +2,6 @@
 import { builtinRegistry } from "../../../../core/api/kinds/index.ts"
 import { listAt, nameOf, textAt, valueAt } from "../../../../core/base/json-path.ts"
 import { compareQuantity, formatQuantity, parseQuantity, subtractQuantity } from "../../../../core/base/quantity.ts"
-import type { DiagnosisContext } from "../../rule.ts"
-import type { Card, Evidence, Field } from "../../../path/contract.ts"
 import {
   alone,
   cardOf,
@@ -13,10 +11,14 @@ import {
   listed,
   notSet,
   pair,
-  scopeCard,
   requestCard,
-  words,
+  scopeCard,
+  type Card,
+  type Evidence,
+  type Field,
 } from "../../evidence.ts"
+import { words } from "../../phrases.ts"
+import type { DiagnosisContext } from "../../rule.ts"
 
 /** What was refused. */
 export interface Refused {

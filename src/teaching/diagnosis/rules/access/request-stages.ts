@@ -7,10 +7,17 @@ import {
   type RequestStep,
 } from "../../../../kubernetes/apiserver/access/steps.ts"
 import type { AuditEntry } from "../../../../kubernetes/apiserver/audit.ts"
+import { defineCause, reason, type Reason } from "../../cause.ts"
 import type { AuditedRequest } from "../../facts/audit.ts"
-import type { Reason } from "../../../why/contract.ts"
 import { whyForbidden } from "./forbidden.ts"
-import { reason } from "../../rule.ts"
+
+const refusedBy = defineCause("not/refused-by", {
+  text: "{{by}} refused the request, at {{stage}}.",
+  role: "effect",
+})
+const refusedAt = defineCause("not/refused-at", {
+  text: "The request by {{user}} to {{verb}} {{resource}} was refused at {{stage}}.",
+})
 
 export interface StageReport {
   readonly stage: RequestStage
@@ -80,11 +87,11 @@ export function whyRefused(request: AuditedRequest): readonly Reason[] {
   const { user, verb, resource, subresource, answeredAt } = request.entry
   const step = request.entry.steps.find(({ outcome, stage }) => outcome === "refused" && stage.endsWith("admission"))
   // The caller quotes an admission plugin's message already.
-  if (step) return [reason("not/refused-by", { by: step.by, stage: step.stage.replace("-", " ") }, "")]
+  if (step) return [refusedBy({ by: step.by, stage: step.stage.replace("-", " ") }, "")]
   const about = { user, verb, resource: subresource === "" ? resource : `${resource}/${subresource}` }
   return stagesOf(request)
     .filter(({ outcome }) => outcome === "refused")
     .map(({ stage, reasons }) =>
-      reason("not/refused-at", { ...about, stage: stage.replace("-", " ") }, "", { since: answeredAt, reasons }),
+      refusedAt({ ...about, stage: stage.replace("-", " ") }, "", { since: answeredAt, reasons }),
     )
 }

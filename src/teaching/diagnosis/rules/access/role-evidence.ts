@@ -9,14 +9,24 @@ import {
   type Policy,
 } from "../../../../core/api/rbac/policy.ts"
 import { resourcePath, ruleAllows, type Action, type PolicyRule } from "../../../../core/api/rbac/rules.ts"
-import type { Reason } from "../../../why/contract.ts"
-import type { Evidence, Field } from "../../../path/contract.ts"
-import { fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../../evidence.ts"
+import { evidenceOf, type Reason } from "../../cause.ts"
+import {
+  fact,
+  fieldOf,
+  kubectl,
+  listed,
+  pair,
+  scopeCard,
+  type Card,
+  type Evidence,
+  type Field,
+} from "../../evidence.ts"
+import { words } from "../../phrases.ts"
 
 /** "system:serviceaccount:shop:ci" is "shop/ci". */
 export const shortUser = (name: string): string => name.replace(/^system:serviceaccount:([^:]+):/, "$1/")
 
-const keyOf = ({ metadata: { name, namespace } }: Binding): string =>
+export const bindingKey = ({ metadata: { name, namespace } }: Binding): string =>
   namespace ? `rolebindings/${namespace}/${name}` : `clusterrolebindings/${name}`
 
 const isBuiltIn = ({ metadata: { name } }: Binding): boolean => /^(system:|kubeadm:|cluster-admin$)/.test(name)
@@ -35,70 +45,77 @@ const aspectsOf = (
   ["resourceNames", "name", action.name],
 ]
 
-/** `nearMiss` is the first reason after the refusal itself, if the request was refused. */
-export function authorizationEvidence(
+const requestBy = (user: Identity): Card => ({ kind: words("request-by"), name: shortUser(user.name) })
+const listPermissions = (user: Identity, { namespace }: Action): string =>
+  kubectl(`auth can-i --list --as=${user.name}`, namespace)
+const bindingField = (binding: Binding, path: string): Field => ({ ...fieldOf(binding, path), kind: binding.kind })
+
+/** The rule that allows a request. */
+export function grantEvidence(policy: Policy, user: Identity, action: Action): Evidence | undefined {
+  const binding = action.isResourceRequest ? findGrant(policy, user, action)?.binding : undefined
+  return binding && ruleEvidence(policy, binding, user, action)
+}
+
+/** `nearMiss` is about the binding that comes closest to allowing the request. */
+export function refusalByRoles(
   policy: Policy,
   user: Identity,
   action: Action,
-  isAllowed: boolean,
-  nearMiss: Reason | undefined,
+  nearMiss?: Reason,
 ): Evidence | undefined {
   if (!action.isResourceRequest) return undefined
-  const request = { kind: words("request-by"), name: shortUser(user.name) }
-  const command = kubectl(`auth can-i --list --as=${user.name}`, action.namespace)
-  const binding = isAllowed
-    ? findGrant(policy, user, action)?.binding
-    : (policy.bindings.find((each) => keyOf(each) === nearMiss?.subject && !isBuiltIn(each)) ??
-      grantsOf(policy, user, action.namespace).find((grant) => !isBuiltIn(grant.binding))?.binding)
-  if (!binding) {
-    const asked = fact(action.verb, resourcePath(action))
-    const scope = scopeCard(action.namespace)
-    return isAllowed
-      ? undefined
-      : { cards: [request, scope], rows: [pair(asked, fact(words("bindings-for-user"), listed([])), false)], command }
+  const closest = policy.bindings.find((each) => bindingKey(each) === nearMiss?.subject && !isBuiltIn(each))
+  if (closest) return evidenceOf(nearMiss) ?? ruleEvidence(policy, closest, user, action)
+  const own = grantsOf(policy, user, action.namespace).find(({ binding }) => !isBuiltIn(binding))
+  if (own) return ruleEvidence(policy, own.binding, user, action)
+  return {
+    cards: [requestBy(user), scopeCard(action.namespace)],
+    rows: [pair(fact(action.verb, resourcePath(action)), fact(words("bindings-for-user"), listed([])), false)],
+    command: listPermissions(user, action),
   }
-  const { name, namespace = "" } = binding.metadata
-  const ofBinding = (path: string): Field => ({
-    ...fieldOf(binding, path),
-    kind: binding.kind,
-  })
-  const cards = [request, { kind: binding.kind, name }] as const
+}
+
+export function subjectEvidence(binding: Binding, user: Identity, action: Action): Evidence {
+  const { kind, metadata, subjects = [] } = binding
+  const homeOf = ({ kind: own, namespace }: (typeof subjects)[number]): string =>
+    own === "ServiceAccount" ? `${namespace || (metadata.namespace ?? "")}/` : ""
+  const texts = subjects.map((each) => `${each.kind} ${homeOf(each)}${each.name}`)
+  const asking = `${accountOfUser(user.name) ? "ServiceAccount" : "User"} ${shortUser(user.name)}`
+  return {
+    cards: [requestBy(user), { kind, name: metadata.name }],
+    rows: [pair(fact("user", asking), fact("subjects", listed(texts)), false)],
+    field: bindingField(binding, "subjects"),
+    command: listPermissions(user, action),
+  }
+}
+
+export function namespaceEvidence(binding: Binding, user: Identity, action: Action): Evidence {
+  const { kind, metadata } = binding
+  const asked = fact("namespace", action.namespace || words("all-namespaces"))
+  return {
+    cards: [requestBy(user), { kind, name: metadata.name }],
+    rows: [pair(asked, fact("namespace", metadata.namespace), false)],
+    field: bindingField(binding, action.namespace ? "metadata.namespace" : "kind"),
+    command: listPermissions(user, action),
+  }
+}
+
+const missingRoleEvidence = (binding: Binding): Evidence => {
+  const { kind, metadata, roleRef } = binding
+  const missing = fact(roleRef.kind, words("missing", { name: roleRef.name }))
+  return {
+    cards: [{ kind, name: metadata.name }, scopeCard()],
+    rows: [pair(fact("roleRef", `${roleRef.kind} ${roleRef.name}`), missing, false)],
+    field: bindingField(binding, "roleRef.name"),
+    command: kubectl(`describe ${kind.toLowerCase()} ${metadata.name}`, metadata.namespace),
+  }
+}
+
+/** The request, beside the rule of a binding's role that is most like it. */
+function ruleEvidence(policy: Policy, binding: Binding, user: Identity, action: Action): Evidence {
+  const { roleRef } = binding
   const role = roleOf(policy, binding)
-  const { roleRef, subjects = [] } = binding
-  if (!role)
-    return {
-      cards: [cards[1], scopeCard()],
-      rows: [
-        pair(
-          fact("roleRef", `${roleRef.kind} ${roleRef.name}`),
-          fact(roleRef.kind, words("missing", { name: roleRef.name })),
-          false,
-        ),
-      ],
-      field: ofBinding("roleRef.name"),
-      command: kubectl(`describe ${binding.kind.toLowerCase()} ${name}`, namespace),
-    }
-  const miss = nearMiss?.subject === keyOf(binding) ? nearMiss.say : undefined
-  if (miss === "not/other-subject") {
-    const texts = subjects.map(
-      (each) => `${each.kind} ${each.kind === "ServiceAccount" ? `${each.namespace || namespace}/` : ""}${each.name}`,
-    )
-    const own = `${accountOfUser(user.name) ? "ServiceAccount" : "User"} ${shortUser(user.name)}`
-    return {
-      cards,
-      rows: [pair(fact("user", own), fact("subjects", listed(texts)), false)],
-      field: ofBinding("subjects"),
-      command,
-    }
-  }
-  if (miss === "not/other-namespace") {
-    const row = pair(
-      fact("namespace", action.namespace || words("all-namespaces")),
-      fact("namespace", namespace),
-      false,
-    )
-    return { cards, rows: [row], field: ofBinding(action.namespace ? "metadata.namespace" : "kind"), command }
-  }
+  if (!role) return missingRoleEvidence(binding)
   const rules = role.rules ?? []
   const anything = { verbs: ["*"], resources: ["*"], apiGroups: ["*"], resourceNames: [] }
   const allows = (rule: PolicyRule, field: keyof typeof anything): boolean =>
@@ -113,7 +130,7 @@ export function authorizationEvidence(
   const [wrong] = shown.find(([field]) => !allows(rule, field)) ?? []
   const quoted = (values: readonly string[]): readonly string[] => values.map((value) => value || '""')
   return {
-    cards: [request, { kind: roleRef.kind, name: roleRef.name }],
+    cards: [requestBy(user), { kind: roleRef.kind, name: roleRef.name }],
     rows: shown.map(([field, label, asked]) =>
       pair(
         fact(label, field === "apiGroups" ? quoted([asked])[0] : asked),
@@ -125,6 +142,6 @@ export function authorizationEvidence(
       ...fieldOf(role, `rules[${Math.max(0, rules.indexOf(rule))}]${wrong ? `.${wrong}` : ""}`),
       kind: roleRef.kind,
     },
-    command,
+    command: listPermissions(user, action),
   }
 }

@@ -1,9 +1,30 @@
 // Facts about a Service's traffic that often explain failed requests, but need not be faults.
-import type { Ingress } from "../../../../kubernetes/addons/ingress-nginx/ingress.ts"
 import { seconds } from "../../../../core/base/time.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { clockAt, reason, type DiagnosisContext, type Subject } from "../../rule.ts"
+import type { Ingress } from "../../../../kubernetes/addons/ingress-nginx/ingress.ts"
+import { defineCause, type Reason } from "../../cause.ts"
 import { isServing, podsIn, selectedBy, serviceKey, workloadNameOf, type Service } from "../../facts/pods.ts"
+import { clockAt, type DiagnosisContext, type Subject } from "../../rule.ts"
+
+const severalWorkloads = defineCause("note/several-workloads", {
+  text: "The selector of Service {{name}} matches the Pods of several workloads: {{workloads}}.",
+})
+export const localPolicy = defineCause("note/local-policy", {
+  text: "Service {{name}} has the {{field}} Local, so only nodes with an endpoint serve that traffic: {{nodes}}.",
+  isTelling: true,
+})
+const droppedConnection = defineCause("note/dropped", {
+  text: "A NetworkPolicy dropped a connection from {{from}} to port {{port}} of a Pod of {{service}}: no {{direction}} rule of {{policies}} allows it.",
+})
+const failedRequest = defineCause("note/request-failed", {
+  text: {
+    default: "A user's request to {{name}} failed at {{time}} ({{outcome}}).",
+    dns: "A user's request to {{name}} failed at {{time}}, after a DNS lookup that failed or was slow.",
+    gone: "A user's request to {{name}} failed at {{time}} ({{outcome}}) at {{endpoint}}, which is no longer a ready Pod. Without a preStop delay and a graceful shutdown, a terminating Pod drops requests.",
+  },
+})
+export const listedRules = defineCause("note/ingress-rules", {
+  text: "{{name}} matches only these hosts and paths: {{rules}}.",
+})
 
 const slowLookup = seconds(1)
 
@@ -15,10 +36,8 @@ export function serviceNotes(service: Service, ctx: DiagnosisContext): readonly 
   const nodes = [...new Set(endpoints.map((pod) => pod.spec.nodeName))].join(", ")
   const local = (["internalTrafficPolicy", "externalTrafficPolicy"] as const).filter((field) => spec[field] === "Local")
   return [
-    ...(workloads.length > 1
-      ? [reason("note/several-workloads", { name: metadata.name, workloads: workloads.join(", ") }, key)]
-      : []),
-    ...local.map((field) => reason("note/local-policy", { name: metadata.name, field, nodes }, key)),
+    ...(workloads.length > 1 ? [severalWorkloads({ name: metadata.name, workloads: workloads.join(", ") }, key)] : []),
+    ...local.map((field) => localPolicy({ name: metadata.name, field, nodes }, key)),
     ...droppedConnections(service, ctx),
     ...failedRequests(service, ctx),
   ]
@@ -37,7 +56,7 @@ function droppedConnections(service: Service, ctx: DiagnosisContext): readonly R
         direction: by.direction,
         policies: by.policies.join(", "),
       }
-      return reason("note/dropped", about, `networkpolicies/${by.pod.split("/")[0]}/${by.policies[0]}`, { since: at })
+      return droppedConnection(about, `networkpolicies/${by.pod.split("/")[0]}/${by.policies[0]}`, { since: at })
     })
 }
 
@@ -52,8 +71,7 @@ function failedRequests(service: Service, ctx: DiagnosisContext): readonly Reaso
     )
     .map(({ at, outcome, endpoint, name: lookup }) => {
       const about = { name, time: clockAt(ctx, at), outcome, endpoint }
-      const note = (context: string): Reason =>
-        reason("note/request-failed", { ...about, context }, serviceKey(service))
+      const note = (context: string): Reason => failedRequest({ ...about, context }, serviceKey(service))
       if (outcome === "dns" || lookup?.silent || (outcome === "timeout" && (lookup?.micros ?? 0) >= slowLookup))
         return note("dns")
       const isGone =
@@ -68,7 +86,5 @@ export function ingressRules({ object, key, name }: Subject): readonly Reason[] 
   const urls = rules.flatMap(({ host = "*", http }) =>
     (http?.paths ?? []).map(({ path = "/", pathType }) => `${host}${path} (${pathType})`),
   )
-  return defaultBackend || urls.length === 0
-    ? []
-    : [reason("note/ingress-rules", { name, rules: urls.join(", ") }, key)]
+  return defaultBackend || urls.length === 0 ? [] : [listedRules({ name, rules: urls.join(", ") }, key)]
 }

@@ -1,6 +1,18 @@
-import type { Reason } from "../../../why/contract.ts"
-import { reason } from "../../rule.ts"
+import { defineCause, type Reason } from "../../cause.ts"
 import type { ClusterSnapshot, MachineState } from "../../facts/snapshot.ts"
+
+const balancerDown = defineCause("not/api-balancer", {
+  text: {
+    unreachable: "The load balancer in front of the API servers cannot be reached.",
+    stopped: "HAProxy, the load balancer in front of the API servers, is not running.",
+    failed: "HAProxy, the load balancer in front of the API servers, cannot start: {{error}}",
+    port: "HAProxy, the load balancer in front of the API servers, does not listen on port 6443.",
+    http: "HAProxy, the load balancer in front of the API servers, is in HTTP mode and rejects the clients' TLS connections.",
+    empty: "HAProxy, the load balancer in front of the API servers, has no server to send connections to.",
+    down: "Every API server fails the health check of HAProxy, their load balancer: {{error}}",
+  },
+  gate: "apiServer",
+})
 
 const apiPort = 6443
 
@@ -8,7 +20,7 @@ const apiPort = 6443
 export function balancerOutage({ machines }: ClusterSnapshot): readonly Reason[] {
   const machine = machines.find(({ processes }) => processes.some(({ name }) => name === "haproxy"))
   const problem = machine && problemOf(machine)
-  return problem ? [reason("not/api-balancer", problem, `hosts/${machine.name}`)] : []
+  return problem ? [balancerDown(problem, `hosts/${machine.name}`)] : []
 }
 
 function problemOf({ condition, cut, processes, haproxy }: MachineState): Readonly<Record<string, string>> | undefined {

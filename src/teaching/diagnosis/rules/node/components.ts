@@ -1,7 +1,47 @@
 import { listAt, nameOf, textAt } from "../../../../core/base/json-path.ts"
-import type { Reason } from "../../../why/contract.ts"
+import { defineCause, type Reason } from "../../cause.ts"
+import { defineError, withMeaning, type KnownError } from "../../errors.ts"
 import type { MachineState, ProcessState } from "../../facts/snapshot.ts"
-import { clockOf, keyOf, reason, sinceOf, type DiagnosisContext, type Subject } from "../../rule.ts"
+import { clockOf, keyOf, sinceOf, type DiagnosisContext, type Subject } from "../../rule.ts"
+
+export const componentDown = defineCause("not/part", {
+  text: {
+    down: "{{part}} is not running: its machine {{host}} is off.",
+    "machine-hung": "{{part}} is not responding: its machine {{host}} is frozen.",
+    stopped: "{{part}} on {{host}} is stopped.",
+    ended: "{{part}} on {{host}} has exited.",
+    failed: "{{part}} on {{host}} is not running. Its last error: {{error}}",
+    failing: "{{part}} on {{host}} is running but cannot do its work. Its last error: {{error}}",
+    hung: "{{part}} on {{host}} is frozen.",
+    leaderless: "{{part}} on {{host}} is running but has no Raft leader. It cannot commit writes without a quorum.",
+    waits:
+      "{{part}} on {{host}} is on standby until the leader Lease expires. {{holder}} holds it and last renewed it at {{renewed}}.",
+    electing: "{{part}} on {{host}} is running but has not been elected leader yet.",
+  },
+})
+const controllerOff = defineCause("not/controller-off", {
+  text: "The controller manager's --controllers flag turns the {{controller}} controller off.",
+})
+
+const componentErrors: readonly KnownError<unknown>[] = [
+  defineError("cause/certificate-expired", {
+    pattern: /certificate has expired/,
+    text: "{{part}} on {{host}} cannot work, because a certificate has expired.",
+  }),
+  defineError("cause/etcd-full", {
+    pattern: /database space exceeded/,
+    text: "etcd is full: it has reached its quota and accepts no writes.",
+  }),
+  defineError("cause/no-cidr", {
+    pattern: /invalid CIDR address:\s*$/,
+    text: "{{part}} on {{host}} does not start, because it has no range to give the Nodes. That is its flag --cluster-cidr.",
+  }),
+  defineError("cause/bad-flag", {
+    pattern: /unknown flag: (?<flag>\S+)/,
+    text: "{{part}} on {{host}} does not start, because it has the unknown flag {{flag}}.",
+    names: { value: "flag" },
+  }),
+]
 
 /** Every control plane component needs etcd and the API server in order to write and to watch. */
 const sharedDependencies = ["etcd", "kube-apiserver"] as const
@@ -41,9 +81,7 @@ export function controllerOutage(ctx: DiagnosisContext, { kind }: Subject): Reas
     .filter((pod) => textAt(pod, "metadata", "labels", "component") === "kube-controller-manager")
   const [first] = managers
   const isOff = first && managers.every((pod) => turnsItOff.test(JSON.stringify(listAt(pod, "spec", "containers"))))
-  return isOff
-    ? reason("not/controller-off", { controller }, keyOf(first))
-    : componentOutage(ctx, "kube-controller-manager")
+  return isOff ? controllerOff({ controller }, keyOf(first)) : componentOutage(ctx, "kube-controller-manager")
 }
 
 function outageReason(ctx: DiagnosisContext, machine: MachineState, process: ProcessState): Reason {
@@ -53,23 +91,23 @@ function outageReason(ctx: DiagnosisContext, machine: MachineState, process: Pro
   const about = { part: process.name, host: machine.name, renewed: clockOf(renewed), holder }
   const since = sinceOf(ctx, renewed)
   if (machine.condition !== "up")
-    return reason(
-      "not/part",
+    return componentDown(
       { ...about, context: machine.condition === "hung" ? "machine-hung" : "down" },
       `hosts/${machine.name}`,
       { since },
     )
   if (process.error !== undefined && process.condition !== "hung") {
     const context = process.condition === "running" ? "failing" : "failed"
-    return reason("not/part", { ...about, context, error: process.error }, `hosts/${machine.name}`, { since })
+    const symptom = componentDown({ ...about, context, error: process.error }, `hosts/${machine.name}`, { since })
+    return withMeaning(symptom, componentErrors, process)
   }
   if (process.condition !== "running") {
     const reasons =
       process.condition === "ended" ? ctx.blockersOf(`pods/kube-system/${process.name}-${machine.name}`) : []
-    return reason("not/part", { ...about, context: process.condition }, `hosts/${machine.name}`, { since, reasons })
+    return componentDown({ ...about, context: process.condition }, `hosts/${machine.name}`, { since, reasons })
   }
-  if (process.leaderless) return reason("not/part", { ...about, context: "leaderless" }, `hosts/${machine.name}`)
+  if (process.leaderless) return componentDown({ ...about, context: "leaderless" }, `hosts/${machine.name}`)
   // It is running but not the leader. The previous holder is presumed alive until the Lease expires.
   const context = holder === "" ? "electing" : "waits"
-  return reason("not/part", { ...about, context, name: nameOf(lease) }, `hosts/${machine.name}`, { since })
+  return componentDown({ ...about, context, name: nameOf(lease) }, `hosts/${machine.name}`, { since })
 }

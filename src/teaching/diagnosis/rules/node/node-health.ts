@@ -1,17 +1,34 @@
 import type { Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import { conditionOf, listAt, numberAt, textAt } from "../../../../core/base/json-path.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { componentOutage } from "./components.ts"
-import { isDeleting, reason, sinceOf, type Diagnosis, type DiagnosisContext, type Subject } from "../../rule.ts"
+import { defineCause, type Reason } from "../../cause.ts"
+import { isServing, podKey, podsIn, type Service } from "../../facts/pods.ts"
+import { isDeleting, sinceOf, type DiagnosisContext, type Rule, type Subject } from "../../rule.ts"
 import { blockedEvictions, isCordoned } from "../pod/disruption.ts"
 import { balancerOutage } from "./api-balancer.ts"
+import { componentOutage } from "./components.ts"
 import { brokenTunnels, forwardingOff, linkFaults, missingRoutes, staleRules } from "./node-network.ts"
-import { isServing, podKey, podsIn, type Service } from "../../facts/pods.ts"
+
+const kubeletBlocked = defineCause("not/kubelet-blocked", {
+  text: "iptables on {{name}} stops the API server's connections to the kubelet (TCP port {{port}}), so logs and exec fail there. The rule is: {{rule}}",
+})
+const noServingCertificate = defineCause("not/kubelet-no-certificate", {
+  text: "The kubelet on {{name}} has no serving certificate, so logs and exec fail there. Its CertificateSigningRequest {{request}} waits for approval.",
+})
+const kubeletRefuses = defineCause("not/kubelet-refuses", {
+  text: "The kubelet on {{name}} refused the API server's latest request for logs or exec: {{error}}",
+})
+const underPressure = defineCause("not/pressure", {
+  text: {
+    DiskPressure: "{{name}} has disk pressure, so its kubelet evicts Pods and admits no new ones.",
+    MemoryPressure: "{{name}} has memory pressure, so its kubelet evicts Pods while memory is short.",
+    PIDPressure: "{{name}} is short of process IDs, so its kubelet evicts Pods.",
+  },
+})
 
 const pressures = ["DiskPressure", "MemoryPressure", "PIDPressure"]
 
 /** What can be wrong with a Node although it is Ready: pressure, a blocked drain, its network, or its control plane. */
-export const nodeHealth: Diagnosis = {
+export const nodeHealth: Rule = {
   kinds: ["Node"],
   reasons(subject, ctx) {
     const { object, name } = subject
@@ -45,11 +62,10 @@ function kubeletServerFaults({ object, key, name }: Subject, ctx: DiagnosisConte
   const [rule] = apiServerMachines(ctx)
     .filter((from) => from !== name)
     .flatMap((from) => ctx.runtime?.blockingRule(from, name, port) ?? [])
-  if (rule !== undefined) return [reason("not/kubelet-blocked", { name, port, rule }, key)]
+  if (rule !== undefined) return [kubeletBlocked({ name, port, rule }, key)]
   const { pendingCertificate, refusal } = ctx.runtime?.kubeletServer(name) ?? {}
-  if (pendingCertificate?.request)
-    return [reason("not/kubelet-no-certificate", { name, request: pendingCertificate.request }, key)]
-  return refusal === undefined ? [] : [reason("not/kubelet-refuses", { name, error: refusal }, key)]
+  if (pendingCertificate?.request) return [noServingCertificate({ name, request: pendingCertificate.request }, key)]
+  return refusal === undefined ? [] : [kubeletRefuses({ name, error: refusal }, key)]
 }
 
 /** A drain waits until each evicted Pod is gone. */
@@ -69,7 +85,7 @@ export function pressureOn({ object, key, name }: Subject, ctx: DiagnosisContext
   return listAt(object, "status", "conditions")
     .filter((each) => pressures.includes(textAt(each, "type")) && each["status"] === "True")
     .map((each) =>
-      reason("not/pressure", { name, context: textAt(each, "type") }, key, {
+      underPressure({ name, context: textAt(each, "type") }, key, {
         since: sinceOf(ctx, textAt(each, "lastTransitionTime")),
       }),
     )

@@ -4,10 +4,42 @@ import { conditionOf, listAt, textAt } from "../../../../core/base/json-path.ts"
 import { seconds } from "../../../../core/base/time.ts"
 import { podNetworkOf } from "../../../../machine/config/cni.ts"
 import type { Rule } from "../../../../machine/net/places.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { reason, sinceOf } from "../../rule.ts"
+import { defineCause, type Reason } from "../../cause.ts"
 import type { Service } from "../../facts/pods.ts"
 import type { ClusterSnapshot } from "../../facts/snapshot.ts"
+import { sinceOf } from "../../rule.ts"
+
+export const staleProxyRules = defineCause("not/stale-rules", {
+  text: {
+    default:
+      "The kube-proxy rules on {{node}} are stale: they send Service {{service}} to {{address}}, which is no longer an endpoint.",
+    lacking: "The kube-proxy rules on {{node}} are stale: they lack the endpoint {{address}} of Service {{service}}.",
+  },
+})
+export const noRoute = defineCause("not/no-route", {
+  text: "{{node}} has no route to the Pods on {{other}}. The network add-on installs these routes.",
+})
+const noForwarding = defineCause("not/no-forwarding", {
+  text: "IP forwarding is off on {{node}} (net.ipv4.ip_forward = 0), so its kernel drops the packets to and from its Pods.",
+})
+const brokenOverlay = defineCause("not/overlay", {
+  text: {
+    default:
+      "iptables on {{node}} stops the overlay's VXLAN packets (UDP port {{port}}), so its Pods and those on {{other}} cannot reach each other. The rule is: {{rule}}",
+    device:
+      "{{other}} sends the overlay's VXLAN packets to UDP port {{port}}, but {{node}} has no device with that port and VNI. Restart Flannel on every node after changing its configuration.",
+  },
+})
+const faultyLink = defineCause("not/link", {
+  text: {
+    loss: "The network has {{percent}}% packet loss at {{name}}.",
+    latency: "The network delays packets at {{name}} by {{millis}} ms.",
+    partition: "A network partition drops packets between {{name}} and other parts of the cluster.",
+  },
+})
+const policyUnenforced = defineCause("note/policy-unenforced", {
+  text: "{{name}} has no effect. The Pod network is Flannel, which does not enforce NetworkPolicies.",
+})
 
 /** Rules that lag behind a change for less than this are still being updated. */
 const syncTime = seconds(5)
@@ -39,7 +71,7 @@ export function staleRules(node: string, { metadata, spec }: Service, ctx: Clust
   const address = extra ?? lacking?.addresses[0]
   if (address === undefined) return []
   const about = { node, service: name, address, context: extra === undefined ? "lacking" : "" }
-  return [reason("not/stale-rules", about, `nodes/${node}`)]
+  return [staleProxyRules(about, `nodes/${node}`)]
 }
 
 /** Whether a node has no route to one of these Pods on another node. */
@@ -53,21 +85,20 @@ export function missingRoutes(node: string, pods: readonly Pod[], ctx: ClusterSn
       ctx.runtime?.lacksRoute(node, status.podIP) &&
       isReady(spec.nodeName),
   )
-  return pod ? [reason("not/no-route", { node, other: pod.spec.nodeName ?? "" }, `nodes/${node}`)] : []
+  return pod ? [noRoute({ node, other: pod.spec.nodeName ?? "" }, `nodes/${node}`)] : []
 }
 
 /** The nodes among these that drop the packets of their Pods. */
 export const forwardingOff = (nodes: readonly string[], ctx: ClusterSnapshot): readonly Reason[] =>
   [...new Set(nodes)]
     .filter((node) => ctx.runtime?.isForwardingOff(node))
-    .map((node) => reason("not/no-forwarding", { node }, `nodes/${node}`))
+    .map((node) => noForwarding({ node }, `nodes/${node}`))
 
 /** Whether the overlay is broken between a node and one of these Pods. */
 export function brokenTunnels(node: string, pods: readonly Pod[], ctx: ClusterSnapshot): readonly Reason[] {
   for (const other of new Set(pods.flatMap(({ spec }) => (spec.hostNetwork ? [] : (spec.nodeName ?? []))))) {
     const fault = ctx.runtime?.tunnelFault(node, other)
-    if (fault)
-      return [reason("not/overlay", { ...fault, context: fault.rule === "" ? "device" : "" }, `nodes/${fault.node}`)]
+    if (fault) return [brokenOverlay({ ...fault, context: fault.rule === "" ? "device" : "" }, `nodes/${fault.node}`)]
   }
   return []
 }
@@ -75,9 +106,7 @@ export function brokenTunnels(node: string, pods: readonly Pod[], ctx: ClusterSn
 /** A NetworkPolicy has no effect where Flannel is the only Pod network. */
 export function unenforcedPolicy(key: string, name: string, ctx: ClusterSnapshot): readonly Reason[] {
   const installed = ctx.list("daemonsets").map(podNetworkOf)
-  return installed.includes("flannel") && !installed.includes("kindnet")
-    ? [reason("note/policy-unenforced", { name }, key)]
-    : []
+  return installed.includes("flannel") && !installed.includes("kindnet") ? [policyUnenforced({ name }, key)] : []
 }
 
 /** The packet loss, delay and partitions that affect a machine, or a Pod's address. */
@@ -86,16 +115,9 @@ export function linkFaults(end: string, ctx: ClusterSnapshot, label = end): read
   const names = ({ from, to }: Rule): boolean => [...from, ...to].some((each) => each === end || each === zone)
   const subject = label === end ? `nodes/${end}` : ""
   return (ctx.runtime?.networkFaults ?? []).filter(names).flatMap(({ effect }) => {
-    if (effect.type === "loss")
-      return [reason("not/link", { name: label, percent: effect.percent, context: "loss" }, subject)]
+    if (effect.type === "loss") return [faultyLink({ name: label, percent: effect.percent, context: "loss" }, subject)]
     if (effect.type === "latency")
-      return [
-        reason(
-          "not/link",
-          { name: label, millis: Math.round(effect.extraMicros / 1_000), context: "latency" },
-          subject,
-        ),
-      ]
-    return effect.type === "partition" ? [reason("not/link", { name: label, context: "partition" }, subject)] : []
+      return [faultyLink({ name: label, millis: Math.round(effect.extraMicros / 1_000), context: "latency" }, subject)]
+    return effect.type === "partition" ? [faultyLink({ name: label, context: "partition" }, subject)] : []
   })
 }

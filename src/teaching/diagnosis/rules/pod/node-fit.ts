@@ -4,24 +4,13 @@ import type { Container } from "../../../../core/api/kinds/core/pod/types.ts"
 import { amountsOf, podRequests } from "../../../../core/api/rules/pod-requests.ts"
 import { schedulingEffects, untoleratedTaint } from "../../../../core/api/rules/tolerations.ts"
 import { allClaimsOf } from "../../../../core/api/rules/volume-matching.ts"
-import type { JsonObject } from "../../../../core/base/json.ts"
 import { listAt, textAt, textsAt } from "../../../../core/base/json-path.ts"
+import type { JsonObject } from "../../../../core/base/json.ts"
 import { isNear } from "../../../../core/base/spelling.ts"
-import type { Evidence, Words } from "../../../path/contract.ts"
-import { alone, cardOf, describe, fact, fieldOf, labelTexts, listed, pair, words } from "../../evidence.ts"
-import { claimEvidence } from "../storage/claim-evidence.ts"
-import { antiAffinity, hostPort, podAffinity, spread } from "./other-pods.ts"
-import { causeValue, containerField, specField, type PodCase } from "../../facts/pod-case.ts"
-import {
-  namesOf,
-  on,
-  podsOn,
-  quoted,
-  rejectionsOf,
-  type Compare,
-  type Comparison,
-  type Rejection,
-} from "./rejections.ts"
+import { cardOf, describe, fact, labelTexts, listed, pair, type Evidence } from "../../evidence.ts"
+import { containerField, specField, type PodCase } from "../../facts/pod-case.ts"
+import { words, type Words } from "../../phrases.ts"
+import { on, podsOn, type Compare, type Comparison, type Rejection } from "./rejections.ts"
 
 const amountText = (amount: number, resource: string): string =>
   resource === "cpu"
@@ -32,7 +21,7 @@ const amountText = (amount: number, resource: string): string =>
       ? `${Math.floor(amount / 1_048_576)}Mi`
       : String(amount)
 
-function room(it: PodCase, resource: string, nodes: readonly Node[], fits: boolean): Comparison {
+export function room(it: PodCase, resource: string, nodes: readonly Node[], fits: boolean): Comparison {
   const { pod } = it
   const requestOf = (each: typeof pod): number => podRequests(each, { allocated: true })[resource] ?? 0
   const freeOn = (node: Node): number =>
@@ -57,7 +46,7 @@ function room(it: PodCase, resource: string, nodes: readonly Node[], fits: boole
 const taintText = ({ key = "", value, effect }: { key?: string; value?: string; effect?: string }): string =>
   `${key}${value ? `=${value}` : ""}${effect ? `:${effect}` : ""}`
 
-const taints: Compare = ({ pod, ctx }, rejection) => {
+export const taints: Compare = ({ pod, ctx }, rejection) => {
   const { tolerations = [] } = pod.spec
   const own = tolerations.filter(
     ({ key = "", tolerationSeconds }) => !(key.startsWith("node.kubernetes.io/") && tolerationSeconds),
@@ -94,7 +83,7 @@ const labelsLike = (keys: readonly string[], nodes: readonly Node[]): Words =>
       .filter((label) => keys.some((key) => label.startsWith(`${key}=`) || isNear(key, label.split("=", 1).join()))),
   )
 
-function nodeLabels({ pod, ctx }: PodCase, { nodes }: Pick<Rejection, "nodes">, fits = false): Comparison {
+export function nodeLabels({ pod, ctx }: PodCase, { nodes }: Pick<Rejection, "nodes">, fits = false): Comparison {
   const { nodeSelector = {} } = pod.spec
   const required = [
     "spec",
@@ -115,7 +104,7 @@ function nodeLabels({ pod, ctx }: PodCase, { nodes }: Pick<Rejection, "nodes">, 
   }
 }
 
-const volumeZone: Compare = ({ pod, ctx }, rejection) => {
+export const volumeZone: Compare = ({ pod, ctx }, rejection) => {
   const terms = allClaimsOf(pod).flatMap((claim) => {
     const volume = textAt(ctx.object(`persistentvolumeclaims/${pod.metadata.namespace}/${claim}`), "spec", "volumeName")
     return termTexts(
@@ -135,49 +124,8 @@ const volumeZone: Compare = ({ pod, ctx }, rejection) => {
   }
 }
 
-const comparisons: Readonly<Record<string, Compare>> = {
-  "cause/no-room": (it, { cause, nodes }) => room(it, textAt(cause.about, "resource"), nodes, false),
-  "cause/taint": taints,
-  "cause/node-selector": (it, rejection) => nodeLabels(it, rejection),
-  "cause/volume-zone": volumeZone,
-  "cause/anti-affinity": antiAffinity,
-  "cause/cordoned": (_, { nodes }) => ({
-    row: { right: fact(namesOf(nodes), "unschedulable: true"), isWrong: true },
-    field: nodes[0] && fieldOf(nodes[0], "spec.unschedulable"),
-  }),
-  "cause/pod-affinity": podAffinity,
-  "cause/spread": spread,
-  "cause/host-port": hostPort,
-}
-
-export function schedulingEvidence(it: PodCase): Evidence | undefined {
-  const { pod, ctx, cause } = it
-  if (!cause) return placement(it)
-  const command = describe(pod)
-  const rejections = rejectionsOf(it).slice(0, 4)
-  const compared = rejections.map((each) => (comparisons[each.cause.say] ?? quoted)(it, each))
-  const ofClaim = claimEvidence(it)
-  if (ofClaim) return ofClaim
-  if (compared.length > 0) return { ...cardsFor(it, compared), field: compared[0]?.field, command }
-  const [path, value] =
-    cause.say === "not/gated"
-      ? ["schedulingGates", causeValue(it, "gates")]
-      : ["schedulerName", causeValue(it, "scheduler")]
-  if (value !== "")
-    return { cards: [cardOf(pod)], rows: [alone(fact(path, value), true)], field: specField(pod, path, ctx), command }
-  return undefined
-}
-
-/** The Pod has a card only if one of its values is compared. */
-function cardsFor({ pod }: PodCase, compared: readonly Comparison[]): Pick<Evidence, "cards" | "rows"> {
-  const [nodes, rows] = [{ kind: words("nodes"), name: "" }, compared.map(({ row }) => row)]
-  return rows.some(({ left }) => left)
-    ? { cards: [cardOf(pod), nodes], rows }
-    : { cards: [nodes], rows: rows.flatMap(({ right }) => (right ? alone(right, true) : [])) }
-}
-
 /** Why the Pod fits its node. */
-function placement(it: PodCase): Evidence | undefined {
+export function placementEvidence(it: PodCase): Evidence | undefined {
   const { pod, ctx } = it
   const node = ctx.object(`nodes/${pod.spec.nodeName}`) as Node | undefined
   if (!node) return undefined

@@ -2,13 +2,79 @@
 import type { Container, ContainerStatus, Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import { minutes } from "../../../../core/base/time.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { whyRefused } from "../access/request-stages.ts"
-import { clockOf, eventsOf, reason, sinceOf, type DiagnosisContext } from "../../rule.ts"
+import type { Degradation } from "../../../../machine/containers/degradations.ts"
+import { defineCause, type Cause, type Reason } from "../../cause.ts"
 import { sourceOf, variablesOf, type Source } from "../../facts/environment.ts"
+import { statusOf, type PodCase } from "../../facts/pod-case.ts"
 import { podKey } from "../../facts/pods.ts"
-import { probeKills } from "./containers.ts"
+import { clockOf, sinceOf, type DiagnosisContext } from "../../rule.ts"
+import { whyRefused } from "../access/request-stages.ts"
+import { logNotes } from "./logs.ts"
+import { probeKills } from "./probes.ts"
 import { serverNotes } from "./server-notes.ts"
+
+export const restarted = defineCause("note/restarted", {
+  text: {
+    default:
+      "Container {{container}} in {{pod}} recently exited with code {{code}} and was restarted. Restart count: {{restarts}}.",
+    limit:
+      "Container {{container}} in {{pod}} was recently OOMKilled. Its memory limit of {{limit}} is too low, or it leaks memory. Restart count: {{restarts}}.",
+    node: "Container {{container}} in {{pod}} was recently OOMKilled, because its node ran out of memory.",
+  },
+})
+export const loopbackOnly = defineCause("note/loopback", {
+  text: "The server listens on port {{port}} of 127.0.0.1 only, which probes and other Pods cannot reach.",
+  isTelling: true,
+})
+const shadowedVariable = defineCause("note/shadowed", {
+  text: "Container {{container}} defines the variable {{variable}} more than once, and the later value overrides the earlier one.",
+  isTelling: true,
+})
+const trailingNewline = defineCause("note/newline", {
+  text: "The value of {{variable}} from Secret {{secret}} ends with a newline, as when it is encoded with echo instead of echo -n.",
+  isTelling: true,
+})
+const outdatedSource = defineCause("note/outdated", {
+  text: {
+    env: "{{kind}} {{name}} changed at {{time}}, after container {{container}} started. Environment variables keep their old values until a restart.",
+    subPath:
+      "{{kind}} {{name}} changed at {{time}}, after container {{container}} started. A subPath mount keeps the old file until a restart.",
+  },
+  isTelling: true,
+})
+const changedLimit = defineCause("note/limit-changed", {
+  text: {
+    default:
+      "Container {{container}} has a {{resource}} limit of {{limit}}, but its template says {{asked}}. A mutating webhook or a resize changed it.",
+    added:
+      "Container {{container}} has a {{resource}} limit of {{limit}} that is not in its template. A LimitRange or a mutating webhook can add one.",
+  },
+})
+const mixedImage = defineCause("note/mixed-images", {
+  text: "Pods run different images under the tag {{image}}. A node keeps its cached image unless imagePullPolicy is Always.",
+  isTelling: true,
+})
+
+const degradations: Readonly<Record<Degradation["kind"], Cause>> = {
+  throttled: defineCause("note/throttled", {
+    text: "Container {{container}} is throttled by its CPU limit.",
+  }),
+  volumeErrors: defineCause("note/volumeErrors", {
+    text: "A fault makes a volume of container {{container}} return errors.",
+  }),
+  slowVolume: defineCause("note/slowVolume", {
+    text: "A fault slows down a volume of container {{container}}.",
+  }),
+  clockSkew: defineCause("note/clockSkew", {
+    text: "A fault has shifted the clock of container {{container}}.",
+  }),
+  networkFault: defineCause("note/networkFault", {
+    text: "A network fault affects this Pod's packets.",
+  }),
+  dnsFault: defineCause("note/dnsFault", {
+    text: "A fault gives this Pod errors or wrong addresses for some DNS names.",
+  }),
+}
 
 const recently = minutes(10)
 
@@ -19,7 +85,7 @@ export function podNotes(pod: Pod, ctx: DiagnosisContext): readonly Reason[] {
     ...pod.spec.containers.flatMap((container) => {
       const status = pod.status.containerStatuses?.find(({ name }) => name === container.name)
       return [
-        ...lastExit(pod, container, status, ctx),
+        ...lastExit({ pod, container, ctx }),
         ...variableNotes(pod, container, ctx),
         ...outdatedSources(pod, container, status, ctx),
         ...changedLimits(pod, container, ctx),
@@ -30,22 +96,17 @@ export function podNotes(pod: Pod, ctx: DiagnosisContext): readonly Reason[] {
       const status = pod.status.initContainerStatuses?.find(({ name }) => name === container.name)
       return status && !status.ready ? logNotes(pod, container, status, ctx) : []
     }),
-    ...(ctx.runtime?.degradations(pod) ?? []).map(({ kind, container = "" }) =>
-      reason(`note/${kind}`, { container }, key),
-    ),
-    ...(ctx.runtime?.loopbackPorts(pod) ?? []).map((port) => reason("note/loopback", { port }, key)),
+    ...(ctx.runtime?.degradations(pod) ?? []).map(({ kind, container = "" }) => degradations[kind]({ container }, key)),
+    ...(ctx.runtime?.loopbackPorts(pod) ?? []).map((port) => loopbackOnly({ port }, key)),
     ...refusedRequest(pod, ctx),
     ...undecryptableSources(pod, ctx),
   ]
 }
 
 /** A container that runs again after it was killed or crashed. Its current state shows nothing of that. */
-function lastExit(
-  pod: Pod,
-  container: Container,
-  status: ContainerStatus | undefined,
-  ctx: DiagnosisContext,
-): readonly Reason[] {
+export function lastExit(it: PodCase): readonly Reason[] {
+  const { pod, container, ctx } = it
+  const status = statusOf(it)
   const ended = status?.state?.running && status.lastState?.terminated
   const since = sinceOf(ctx, (ended && ended.finishedAt) || "")
   if (!ended || since === undefined || ctx.now - since > recently) return []
@@ -57,11 +118,7 @@ function lastExit(
     restarts: status.restartCount,
   }
   const context = ended.reason !== "OOMKilled" ? "" : limit === undefined ? "node" : "limit"
-  const events = eventsOf(ctx, { object: pod, namespace: pod.metadata.namespace ?? "" })
-  return [
-    reason("note/restarted", { ...about, limit: limit ?? "", context }, podKey(pod), { since }),
-    ...probeKills(events, container.name, podKey(pod), ctx),
-  ]
+  return [restarted({ ...about, limit: limit ?? "", context }, podKey(pod), { since }), ...probeKills(it)]
 }
 
 function variableNotes(pod: Pod, container: Container, ctx: DiagnosisContext): readonly Reason[] {
@@ -69,9 +126,9 @@ function variableNotes(pod: Pod, container: Container, ctx: DiagnosisContext): r
   return variables.flatMap(({ name, value, source }, i) => {
     const about = { container: container.name, variable: name }
     const later = variables.slice(i + 1).findLast((each) => each.name === name)
-    if (later) return later.value === value ? [] : [reason("note/shadowed", about, podKey(pod))]
+    if (later) return later.value === value ? [] : [shadowedVariable(about, podKey(pod))]
     return source?.kind === "Secret" && /^[^\n]+\n$/.test(value)
-      ? [reason("note/newline", { ...about, secret: source.name }, source.key)]
+      ? [trailingNewline({ ...about, secret: source.name }, source.key)]
       : []
   })
 }
@@ -92,7 +149,7 @@ function outdatedSources(
       .find((time) => time > startedAt)
     if (!source || changedAt === undefined) return []
     const about = { kind: source.kind, name: source.name, container: container.name, time: clockOf(changedAt), context }
-    return [reason("note/outdated", about, source.key)]
+    return [outdatedSource(about, source.key)]
   }
   const subPaths = (container.volumeMounts ?? [])
     .filter(({ subPath }) => subPath)
@@ -111,47 +168,8 @@ function changedLimits(pod: Pod, { name, resources }: Container, ctx: DiagnosisC
   return Object.entries(template ? (resources?.limits ?? {}) : {}).flatMap(([resource, limit]) => {
     const asked = textAt(template, "resources", "limits", resource)
     const about = { container: name, resource, limit, asked, context: asked === "" ? "added" : "" }
-    return asked === String(limit) ? [] : [reason("note/limit-changed", about, podKey(pod))]
+    return asked === String(limit) ? [] : [changedLimit(about, podKey(pod))]
   })
-}
-
-const errorLine = /\b(error|fatal|emerg|panic|denied|refused|forbidden|failed|No space left|Read-only|No such file)\b/i
-const lineMax = 300
-const tokenPath = "/var/run/secrets/kubernetes.io/serviceaccount"
-
-export const lastErrorIn = (lines: readonly string[]): string | undefined =>
-  lines.findLast((line) => errorLine.test(line))
-
-/** The error that ends a program comes before its stack trace. */
-const crashLines = 25
-
-/** The last error in a container's log, and a volume that may have caused it. */
-function logNotes(
-  pod: Pod,
-  container: Container,
-  status: ContainerStatus | undefined,
-  ctx: DiagnosisContext,
-): readonly Reason[] {
-  const isDown = status !== undefined && !status.state?.running
-  const last = ctx.runtime?.log(pod, container.name, isDown ? crashLines : undefined) ?? []
-  const line = (lastErrorIn(last) ?? (isDown ? last.at(-1) : undefined))?.slice(0, lineMax)
-  const text = `${line ?? ""} ${(status?.state?.terminated ?? status?.lastState?.terminated)?.message ?? ""}`
-  const isMissing = /no such file|not found|directory index of/i.test(text)
-  const mount = container.volumeMounts?.find(
-    ({ mountPath, subPath }) => isMissing && !subPath && text.includes(mountPath),
-  )
-  const lacksToken =
-    text.includes(tokenPath) && !container.volumeMounts?.some(({ mountPath }) => mountPath === tokenPath)
-  const volume = container.volumeMounts?.find(({ mountPath }) => mountPath === tokenPath)?.name
-  const sources = pod.spec.volumes?.find(({ name }) => name === volume)?.projected?.sources ?? []
-  const audience =
-    text.includes("Unauthorized") && sources.find((each) => each.serviceAccountToken)?.serviceAccountToken?.audience
-  return [
-    ...(audience ? [reason("note/token-audience", { audience }, podKey(pod))] : []),
-    ...(line === undefined ? [] : [reason("note/log", { container: container.name, message: line }, podKey(pod))]),
-    ...(lacksToken ? [reason("note/no-token", { account: pod.spec.serviceAccountName ?? "" }, podKey(pod))] : []),
-    ...(mount ? [reason("note/mount-hides", { volume: mount.name, path: mount.mountPath }, podKey(pod))] : []),
-  ]
 }
 
 /** A kubelet reports only that its cache did not sync, and not that the API server cannot decrypt the object. */
@@ -185,5 +203,5 @@ export function mixedImages(pods: readonly Pod[]): readonly Reason[] {
   const odd = running.find(({ image, imageID }) =>
     running.some((other) => other.image === image && other.imageID !== imageID),
   )
-  return odd ? [reason("note/mixed-images", { image: odd.image }, podKey(odd.pod))] : []
+  return odd ? [mixedImage({ image: odd.image }, podKey(odd.pod))] : []
 }

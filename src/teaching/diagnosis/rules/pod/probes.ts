@@ -1,125 +1,151 @@
-// What a probe asks for, beside what its container offers.
-import type { Container } from "../../../../core/api/kinds/core/pod/types.ts"
-import { conditionOf, textAt } from "../../../../core/base/json-path.ts"
-import type { Evidence, Row } from "../../../path/contract.ts"
-import { alone, cardOf, describe, fact, listed, pair, words } from "../../evidence.ts"
-import { allReasons, causeValue, containerCard, containerField, specField, statusOf, type PodCase } from "../../facts/pod-case.ts"
+// Probes that fail, and the containers that the kubelet kills for it.
+import { seconds } from "../../../../core/base/time.ts"
+import { defineCause, type Details, type Reason } from "../../cause.ts"
+import { defineError, withMeaning } from "../../errors.ts"
+import { containerEvents, statusOf, type PodCase } from "../../facts/pod-case.ts"
+import { podKey } from "../../facts/pods.ts"
+import { cardText, type Words } from "../../phrases.ts"
+import { sinceOf, type EventSummary } from "../../rule.ts"
+import { missingProgram, probeEvidence } from "./probe-evidence.ts"
 
-type ProbeName = "readinessProbe" | "livenessProbe" | "startupProbe"
-type Probe = NonNullable<Container[ProbeName]>
+export const probeFails = defineCause("not/probe", {
+  text: {
+    one: "Container {{container}} is running, but its {{probe}} probe has failed once: {{message}}",
+    other: "Container {{container}} is running, but its {{probe}} probe has failed {{count}} times: {{message}}",
+  },
+  gate: "ready",
+  program: "unresponsive",
+})
+const probeDue = defineCause("not/probe-due", {
+  text: "Container {{container}} is running, but its {{probe}} probe has not succeeded yet.",
+  gate: "ready",
+  role: "vague",
+  isWaiting: true,
+})
+export const killedByProbe = defineCause("not/killed", {
+  text: "The kubelet killed container {{container}} because its {{type}} probe failed: {{probe}}",
+  gate: "running",
+})
 
-/** The probe that has failed, or has killed the container. */
-export function failingProbe(it: PodCase): ProbeName | undefined {
-  // In a kill, `probe` is the probe's output.
-  const type = causeValue(it, "type") || causeValue(it, "probe")
-  if (/^(readiness|liveness|startup)$/.test(type)) return `${type}Probe` as ProbeName
-  return it.cause?.say === "note/loopback"
-    ? (["startupProbe", "readinessProbe", "livenessProbe"] as const).find((name) => it.container[name])
-    : undefined
+const notAProgramCard = cardText("probeNotAProgram", 'Its probe runs "{{file}}", which is not a program')
+
+const probeCommand = defineError("cause/probe-command", {
+  pattern: missingProgram,
+  text: 'A probe of container {{container}} runs "{{file}}", which is not a program in the container. Its command is not run by a shell.',
+  names: { field: "exec.command", value: "file" },
+  card: ({ file = "" }) => notAProgramCard({ file }),
+})
+
+export const killedNotListening = defineError("cause/killed-not-listening", {
+  pattern: /(:(?<port>\d+): connect: connection )?refused/,
+  text: "The {{type}} probe kills container {{container}} while nothing listens on the probe's port. The port is wrong, or the server needs more time to start.",
+})
+
+export const probePort = defineError("cause/probe-port", {
+  pattern: /:(?<port>\d+): connect: connection refused/,
+  text: "The {{probe}} probe of container {{container}} checks port {{port}}, where nothing accepts connections.",
+  names: { field: "httpGet.port", value: "port" },
+})
+
+const probePath = defineError("cause/probe-path", {
+  pattern: /statuscode: (?<status>40[34])/,
+  text: "The {{probe}} probe of container {{container}} asks for a path that the server answers with {{status}}.",
+  names: { field: "httpGet.path" },
+})
+
+export const probeUnhealthy = defineError("cause/probe-unhealthy", {
+  pattern: /statuscode: (?<status>5\d\d)/,
+  text: "The server in container {{container}} answers its {{probe}} probe with {{status}}. It, or a dependency that it checks, is unhealthy.",
+  program: "fails",
+})
+
+/** A server may fail its probes for this long after the first, and still be only starting. */
+const startSeconds = 15
+
+function hasJustStarted(it: PodCase): boolean {
+  const startedAt = sinceOf(it.ctx, statusOf(it)?.state?.running?.startedAt ?? "")
+  const delay = (it.container.startupProbe ?? it.container.readinessProbe)?.initialDelaySeconds ?? 0
+  return startedAt !== undefined && it.ctx.now - startedAt < seconds(delay + startSeconds)
 }
 
-/** The rows of a probe, by the field that each is about. */
-function compare(it: PodCase, probe: Probe): Readonly<Record<string, Row>> {
-  const { pod, ctx, container, cause, blockers } = it
-  const failure = allReasons(blockers).find(({ say }) => say === "not/probe")?.about["message"]
-  const output = String((causeValue(it, "type") ? causeValue(it, "probe") : failure) ?? "").replace(
-    /^\w+ probe \w+( and resulted in \w+ state)?: /,
-    "",
+const lastFailure = (it: PodCase, type: string): EventSummary | undefined =>
+  containerEvents(it).findLast(
+    (event) => event.reason === "Unhealthy" && event.message.toLowerCase().startsWith(`${type} probe`),
   )
-  const hasFailed = output !== ""
-  if (probe.exec) {
-    const isMissing = cause?.say === "cause/probe-command"
-    const result = isMissing
-      ? words("not-a-program", { file: causeValue(it, "file") })
-      : cause
-        ? output || words("fails")
-        : words("succeeds")
-    return {
-      "exec.command": pair(
-        fact("exec.command", JSON.stringify(probe.exec.command)),
-        fact(words("result"), result),
-        !cause || cause.say === "not/probe-due",
-      ),
-    }
+
+/** A running container that is not ready: its probe has not succeeded yet, or is failing. */
+export function unreadyContainer(it: PodCase): readonly Reason[] {
+  const { pod, container, ctx } = it
+  const status = statusOf(it)
+  const type = status?.started === true || !container.startupProbe ? "readiness" : "startup"
+  const failure = lastFailure(it, type)
+  const about = { name: pod.metadata.name, container: container.name, probe: type }
+  const details = {
+    since: sinceOf(ctx, failure?.last ?? "", status?.state?.running?.startedAt ?? ""),
+    evidence: () => probeEvidence(it, `${type}Probe`, failure ? { output: failure.message } : "due"),
   }
-  const action = probe.httpGet ? "httpGet" : probe.tcpSocket ? "tcpSocket" : "grpc"
-  const { port = "" } = probe[action] ?? {}
-  const number = typeof port === "number" ? port : container.ports?.find(({ name }) => name === port)?.containerPort
-  const isRunning = statusOf(it)?.state?.running !== undefined
-  const open = [
-    ...(ctx.runtime?.listeningPorts(pod, "TCP") ?? []),
-    ...(ctx.runtime?.loopbackPorts(pod) ?? []).map((each) => `127.0.0.1:${each}`),
-  ]
-  const isRefused = output.includes("refused")
-  const offered =
-    number === undefined
-      ? fact(words("port-names"), listed(container.ports?.flatMap(({ name }) => name ?? []) ?? []))
-      : isRunning && ctx.runtime
-        ? fact(words("listens-on"), listed(open))
-        : fact(words("answers"), isRefused ? "connection refused" : words("accepts"))
-  const portRow = pair(fact(`${action}.port`, port), offered, number !== undefined && !isRefused)
-  if (portRow.isWrong && !(isRefused && probe.httpGet?.host)) return { [`${action}.port`]: portRow }
-  if (/deadline exceeded|timed out|Timeout/.test(output))
-    return {
-      timeoutSeconds: pair(
-        fact("timeoutSeconds", probe.timeoutSeconds),
-        fact(words("answers"), words("too-late")),
-        false,
-      ),
-      [`${action}.port`]: portRow,
-    }
-  const status = /statuscode: (\d+)/.exec(output)?.[1]
-  const answer = fact(words("answers"), hasFailed ? (status ?? output) : words(cause ? "not-yet" : "succeeds"))
-  if (!probe.httpGet)
-    return { [`${action}.port`]: portRow, ...(hasFailed && { [action]: { right: answer, isWrong: true } }) }
-  const { host, scheme, path } = probe.httpGet
-  // The kubelet sends the probe, so a host is not the Pod, and "localhost" is the node.
-  const [name, value] =
-    hasFailed && host ? ["host", host] : /HTTPS|tls:/.test(output) ? ["scheme", scheme] : ["path", path]
-  return {
-    ...(!host && { "httpGet.port": portRow }),
-    [`httpGet.${name}`]: pair(fact(`httpGet.${name}`, value), answer, !hasFailed),
-  }
+  if (!failure) return container[`${type}Probe`] ? [probeDue(about, podKey(pod), details)] : []
+  const symptom = probeFails({ ...about, message: failure.message, count: failure.count }, podKey(pod), {
+    ...details,
+    isWaiting: hasJustStarted(it),
+  })
+  return [withMeaning(symptom, [probeCommand, probePort, probePath, probeUnhealthy], it)]
 }
 
-/** Whether the probe asks for a port that the container declares, while the container has opened no other. */
-function isStillStarting({ pod, ctx, container }: PodCase, { httpGet, tcpSocket, grpc }: Probe): boolean {
-  const { port } = httpGet ?? tcpSocket ?? grpc ?? {}
-  const isDeclared = container.ports?.some(({ name, containerPort }) => name === port || containerPort === port)
-  return (
-    isDeclared === true && !ctx.runtime?.listeningPorts(pod, "TCP")?.length && !ctx.runtime?.loopbackPorts(pod).length
-  )
+type FatalProbe = "liveness" | "startup"
+
+/** The Events in which the kubelet says that it stops the container because a probe failed. */
+const killEvents = (it: PodCase): readonly (EventSummary & { readonly type: FatalProbe })[] =>
+  containerEvents(it).flatMap((event) => {
+    const [, name, type] = /container (\S+) failed (liveness|startup) probe/i.exec(event.message) ?? []
+    return event.reason === "Killing" && name === it.container.name ? { ...event, type: type as FatalProbe } : []
+  })
+
+/** The liveness or startup probe that last killed a container, if any. */
+export function probeKills(it: PodCase): readonly Reason[] {
+  const kill = killEvents(it).at(-1)
+  return kill ? [killed(it, kill.type, { since: sinceOf(it.ctx, kill.last) })] : []
 }
 
-export function probeEvidence(it: PodCase, name: ProbeName): Evidence | undefined {
-  const probe = it.container[name]
-  if (!probe) return undefined
-  const compared = compare(it, probe)
-  const [path = ""] = Object.entries(compared).find(([, { isWrong }]) => isWrong) ?? []
-  const { initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 } = probe
-  const allowed = initialDelaySeconds + periodSeconds * (failureThreshold - 1)
-  const kills = name !== "readinessProbe" && it.cause !== undefined
-  const isImpatient = kills && path.endsWith(".port") && isStillStarting(it, probe)
-  const time = kills ? [alone(fact(words("kills-after"), `${allowed} s`), isImpatient)] : []
-  const delay = it.cause?.say === "not/probe-due" ? [alone(fact("initialDelaySeconds", initialDelaySeconds))] : []
-  return {
-    cards: [{ kind: name, name: "" }, containerCard(it)],
-    rows: [...Object.values(compared), ...time, ...delay],
-    field: containerField(it, [name, isImpatient ? "failureThreshold" : path].filter(Boolean).join(".")),
-    command: describe(it.pod),
-  }
+function killed(it: PodCase, type: FatalProbe, details: Details): Reason {
+  const output = lastFailure(it, type)?.message ?? ""
+  const symptom = killedByProbe({ container: it.container.name, type, probe: output }, podKey(it.pod), {
+    ...details,
+    evidence: () => probeEvidence(it, `${type}Probe`, { output }),
+  })
+  return withMeaning(symptom, [probeCommand, killedNotListening], it)
 }
 
-export function readinessEvidence(it: PodCase): Evidence | undefined {
-  const { pod, ctx, cause } = it
-  if (cause?.say !== "not/readiness-gate") return probeEvidence(it, failingProbe(it) ?? "readinessProbe")
-  const condition = causeValue(it, "condition")
-  return {
-    cards: [cardOf(pod), { kind: "status", name: "" }],
-    rows: [
-      pair(fact("readinessGates", condition), fact(condition, textAt(conditionOf(pod, condition), "status")), false),
-    ],
-    field: specField(pod, "readinessGates", ctx),
-    command: describe(pod),
-  }
+interface ContainerRun {
+  readonly containerID?: string | undefined
+  readonly startedAt?: string | undefined
+  readonly finishedAt?: string | undefined
+}
+
+/**
+ * The probe whose failure ended one run of a container. Neither source is enough: the kubelet drops Events when it
+ * sends too many, and resets a probe's worker when the container restarts.
+ */
+export function fatalProbe(it: PodCase, { containerID, startedAt, finishedAt }: ContainerRun): FatalProbe | undefined {
+  if (!startedAt || !(it.container.livenessProbe ?? it.container.startupProbe)) return undefined
+  const worker = it.ctx.runtime?.probeWorkers(it.pod).find(({ id, onHold }) => onHold && id === containerID)
+  if (worker) return worker.kind === "startup" ? "startup" : "liveness"
+  return killEvents(it).find(({ last }) => last > startedAt && last <= (finishedAt ?? last))?.type
+}
+
+const stoppedCards = {
+  liveness: cardText("stoppedByLiveness", "Liveness probe failed, so {{name}} is stopped"),
+  startup: cardText("stoppedByStartup", "Startup probe failed, so {{name}} is stopped"),
+}
+
+export function stoppedByProbeCard(it: PodCase, run: ContainerRun): Words | undefined {
+  const type = fatalProbe(it, run)
+  return type && stoppedCards[type]({ name: it.container.name })
+}
+
+/** A container still runs, and may count as ready, while the kubelet stops it. */
+export function beingKilled(it: PodCase): readonly Reason[] {
+  const { state, containerID } = statusOf(it) ?? {}
+  const type = state?.running && fatalProbe(it, { ...state.running, containerID })
+  return type ? [killed(it, type, { card: stoppedCards[type]({ name: it.container.name }) })] : []
 }

@@ -1,16 +1,14 @@
-// The scheduler's rejections of a Pod, grouped by their rule.
+// The pieces with which a Pod is compared with the nodes that one of the scheduler's filters has rejected.
 import type { Node } from "../../../../core/api/kinds/core/node.ts"
-import { groupBy } from "../../../../core/base/group.ts"
 import { textAt } from "../../../../core/base/json-path.ts"
 import { isTerminalPhase } from "../../../../kubernetes/kubelet/status/pod-status.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { rootCauses } from "../../root-causes.ts"
+import type { Reason } from "../../cause.ts"
+import { fact, type Field, type Row } from "../../evidence.ts"
+import type { PodCase } from "../../facts/pod-case.ts"
 import { podsIn } from "../../facts/pods.ts"
-import type { Field, Row, Words } from "../../../path/contract.ts"
-import { fact, words } from "../../evidence.ts"
-import { allReasons, type PodCase } from "../../facts/pod-case.ts"
+import { words, type Words } from "../../phrases.ts"
 
-/** The nodes that one rule has rejected. */
+/** The nodes that one filter has rejected. */
 export interface Rejection {
   readonly cause: Reason
   readonly nodes: readonly Node[]
@@ -39,20 +37,3 @@ export const podsOn = ({ ctx }: PodCase, nodes: readonly Node[]): ReturnType<typ
 export const quoted: Compare = (_, { cause, nodes }) => ({
   row: { right: fact(namesOf(nodes), textAt(cause.about, "reason")), isWrong: true },
 })
-
-/**
- * The rule that has rejected the most nodes comes first. If the Pod asks for certain nodes, only those count: that the
- * others do not match is what its author intends.
- */
-export function rejectionsOf({ blockers, ctx }: Pick<PodCase, "blockers" | "ctx">): readonly Rejection[] {
-  const refusals = allReasons(blockers).filter(({ say }) => say === "not/node-refuses")
-  const askedFor = refusals.filter(({ about }) => about["isAskedFor"])
-  const causes = (askedFor.length > 0 ? askedFor : refusals).flatMap((each) => rootCauses([each], [], ctx))
-  return [...groupBy(causes, ({ say, about }) => `${say} ${about["reason"]}`).values()]
-    .flatMap(([cause, ...others]) =>
-      cause
-        ? { cause, nodes: [cause, ...others].flatMap(({ subject }) => (ctx.object(subject) as Node | undefined) ?? []) }
-        : [],
-    )
-    .toSorted((a, b) => b.nodes.length - a.nodes.length)
-}

@@ -1,8 +1,23 @@
 // A reference to a ConfigMap or Secret, beside what exists. A Secret's values are never read.
-import { nameOf } from "../../../../core/base/json-path.ts"
-import type { Card, Evidence, Field } from "../../../path/contract.ts"
-import { describe, fact, kubectl, listed, pair, scopeCard, namesakeEvidence, words } from "../../evidence.ts"
-import { causeValue, containerCard, containerField, type PodCase } from "../../facts/pod-case.ts"
+import { possibleWriter } from "../../../../core/api/images/assumptions.ts"
+import { nameOf, textAt } from "../../../../core/base/json-path.ts"
+import { defineError, type ErrorDefinition, type KnownError } from "../../errors.ts"
+import {
+  describe,
+  fact,
+  kubectl,
+  listed,
+  namesakeEvidence,
+  pair,
+  scopeCard,
+  type Card,
+  type Evidence,
+  type Field,
+} from "../../evidence.ts"
+import { containerCard, containerField, type PodCase } from "../../facts/pod-case.ts"
+import { podsIn } from "../../facts/pods.ts"
+import { cardText, words, type Values, type Words } from "../../phrases.ts"
+import { notFoundCard } from "../cards.ts"
 
 export interface Reference {
   readonly kind: "ConfigMap" | "Secret"
@@ -73,10 +88,43 @@ export function environmentReferences(it: PodCase): readonly Reference[] {
   return [...wholes, ...entries]
 }
 
-export function environmentEvidence(it: PodCase): Evidence | undefined {
-  const [source, entry] = [causeValue(it, "source").replace(/.*\//, ""), causeValue(it, "entry")]
+/** The reference that an error is about, or else the container's first. */
+export function environmentEvidence(it: PodCase, error?: Values): Evidence | undefined {
+  const [source, entry] = [textAt(error, "source").replace(/.*\//, ""), textAt(error, "entry")]
   const reference = environmentReferences(it).find(
-    ({ name, keys }) => !it.cause || (name === source && (entry === "" || keys.some(({ key }) => key === entry))),
+    ({ name, keys }) => !error || (name === source && (entry === "" || keys.some(({ key }) => key === entry))),
   )
   return reference && referenceEvidence(it, containerCard(it), reference)
 }
+
+const besideStandInCard = cardText(
+  "notFoundBesideStandIn",
+  '{{kind}} "{{name}}" not found. The placeholder for {{image}} will not create it',
+)
+
+/** It names a stand-in whose real program might have created the object. */
+function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words {
+  const about = { kind: kind === "secret" ? "Secret" : "ConfigMap", name: source }
+  const image = possibleWriter(podsIn(ctx, pod.metadata.namespace))
+  return image ? besideStandInCard({ ...about, image }) : notFoundCard(about)
+}
+
+const missingSource: ErrorDefinition<PodCase> = {
+  pattern: /(?<kind>configmap|secret) "(?<source>[^"]+)" not found/,
+  text: "{{name}} needs the {{kind}} {{source}}, which does not exist.",
+  names: { object: "source", value: "source" },
+  card: missingSourceCard,
+}
+
+export const missingVolumeSource: KnownError<PodCase> = defineError("cause/missing-source", missingSource)
+
+export const environmentErrors: readonly KnownError<PodCase>[] = [
+  defineError("cause/missing-source", { ...missingSource, gate: "environment", evidence: environmentEvidence }),
+  defineError("cause/missing-key", {
+    pattern: /couldn't find key (?<entry>\S+) in (?<kind>\w+) (?<source>\S+)/,
+    text: "Container {{container}} needs the key {{entry}}, which {{kind}} {{source}} does not have.",
+    names: { value: "entry" },
+    gate: "environment",
+    evidence: environmentEvidence,
+  }),
+]

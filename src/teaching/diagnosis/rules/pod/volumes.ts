@@ -1,9 +1,9 @@
 import type { Pod, Volume as PodVolume } from "../../../../core/api/kinds/core/pod/types.ts"
 import { claimNameOf } from "../../../../core/api/rules/volume-matching.ts"
 import { textAt } from "../../../../core/base/json-path.ts"
-import type { Evidence } from "../../../path/contract.ts"
-import { alone, cardOf, describe, fact, pair, words } from "../../evidence.ts"
-import { causeValue, containerCard, containerField, specField, type PodCase } from "../../facts/pod-case.ts"
+import { alone, cardOf, describe, fact, pair, type Evidence } from "../../evidence.ts"
+import { containerCard, containerField, specField, type PodCase } from "../../facts/pod-case.ts"
+import { words } from "../../phrases.ts"
 import { referenceEvidence, type Reference } from "./sources.ts"
 
 /** Without the token that every Pod gets. */
@@ -35,30 +35,17 @@ export function missingSubPath(it: PodCase): Evidence | undefined {
   return candidates.find(({ rows }) => rows.some(({ isWrong }) => isWrong))
 }
 
-export function volumeEvidence(it: PodCase): Evidence | undefined {
-  const { pod, ctx, cause } = it
-  const [message, claim] = [causeValue(it, "message"), causeValue(it, "claim")]
-  const volume = ownVolumes(pod).find(
-    (each) => !cause || message.includes(`volume "${each.name}"`) || (claim !== "" && claimNameOf(pod, each) === claim),
-  )
+/** The volume that the kubelet's error names, or else the Pod's first. */
+export function volumeEvidence(it: PodCase, error?: string): Evidence | undefined {
+  const { pod, ctx } = it
+  const volume = ownVolumes(pod).find(({ name }) => error === undefined || error.includes(`volume "${name}"`))
   if (!volume) return undefined
   const card = { kind: words("volume"), name: volume.name }
   const reference = referenceOf(it, volume)
   if (reference) return referenceEvidence(it, card, reference)
   const field = specField(pod, `volumes[${volume.name}]`, ctx)
   const claimed = ctx.object(`persistentvolumeclaims/${pod.metadata.namespace}/${claimNameOf(pod, volume)}`)
-  const command = describe(pod)
-  if (claimed && cause?.say === "not/multi-attach")
-    return {
-      cards: [cardOf(pod), cardOf(claimed)],
-      rows: [
-        pair(fact("nodeName", pod.spec.nodeName), fact(words("attached-to"), causeValue(it, "holder")), false),
-        { right: fact("accessModes", "ReadWriteOnce"), isWrong: false },
-      ],
-      field,
-      command,
-    }
-  if (claimed && !cause) {
+  if (claimed && error === undefined) {
     const name = textAt(claimed, "metadata", "name")
     const bound = { right: fact("volumeName", textAt(claimed, "spec", "volumeName")), isWrong: false }
     return {
@@ -70,9 +57,9 @@ export function volumeEvidence(it: PodCase): Evidence | undefined {
   }
   const rows = [
     ...(volume.hostPath
-      ? [alone(fact("hostPath", `${volume.hostPath.path} ${volume.hostPath.type ?? ""}`), cause !== undefined)]
+      ? [alone(fact("hostPath", `${volume.hostPath.path} ${volume.hostPath.type ?? ""}`), error !== undefined)]
       : []),
-    ...(message === "" ? [] : [alone(fact(words("error"), message), true)]),
+    ...(error === undefined ? [] : [alone(fact(words("error"), error), true)]),
   ]
-  return rows.length === 0 ? undefined : { cards: [card], rows, field, command }
+  return rows.length === 0 ? undefined : { cards: [card], rows, field, command: describe(pod) }
 }

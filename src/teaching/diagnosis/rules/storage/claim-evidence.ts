@@ -1,48 +1,59 @@
 // A PersistentVolumeClaim that keeps its Pod waiting, beside what the cluster offers.
 import { storageClassOf } from "../../../../core/api/kinds/core/volume-columns.ts"
 import {
+  isAvailableTo,
   requestedSize,
   type Claim as TypedClaim,
   type Volume as TypedVolume,
 } from "../../../../core/api/rules/volume-matching.ts"
-import { compareQuantity } from "../../../../core/base/quantity.ts"
-import type { JsonObject } from "../../../../core/base/json.ts"
 import { listAt, nameOf, textAt } from "../../../../core/base/json-path.ts"
-import type { Evidence, Field } from "../../../path/contract.ts"
-import { cardOf, describe, fact, fieldOf, kubectl, listed, pair, scopeCard, words } from "../../evidence.ts"
-import { allReasons, causeValue, specField, topOwnerOf, type PodCase } from "../../facts/pod-case.ts"
+import type { JsonObject } from "../../../../core/base/json.ts"
+import { compareQuantity } from "../../../../core/base/quantity.ts"
+import type { Reason } from "../../cause.ts"
+import {
+  cardOf,
+  describe,
+  fact,
+  fieldOf,
+  kubectl,
+  listed,
+  pair,
+  scopeCard,
+  type Evidence,
+  type Field,
+} from "../../evidence.ts"
+import { specField, topOwnerOf, type PodCase } from "../../facts/pod-case.ts"
+import { podsUsing } from "../../facts/pods.ts"
+import { words } from "../../phrases.ts"
+import type { DiagnosisContext } from "../../rule.ts"
 
 type Claim = TypedClaim & JsonObject
 type Volume = TypedVolume & JsonObject
 
-/** Undefined unless the cause is about a claim. */
-export function claimEvidence(it: PodCase): Evidence | undefined {
-  const { pod, ctx, cause, blockers } = it
+export function missingClaimEvidence({ pod, ctx }: PodCase, requested: string): Evidence {
   const { namespace = "" } = pod.metadata
-  if (cause?.say === "cause/no-claim") {
-    const requested = causeValue(it, "claim")
-    const volume = pod.spec.volumes?.find((each) => each.persistentVolumeClaim?.claimName === requested)
-    const existing = listed(ctx.list("persistentvolumeclaims", namespace).map(nameOf), requested)
-    return {
-      cards: [cardOf(pod), scopeCard(namespace)],
-      rows: [
-        pair(fact("claimName", requested), fact(words("all-of", { kind: "PersistentVolumeClaim" }), existing), false),
-      ],
-      field: specField(pod, `volumes[${volume?.name}].persistentVolumeClaim.claimName`, ctx),
-      command: kubectl("get pvc", namespace),
-    }
+  const volume = pod.spec.volumes?.find((each) => each.persistentVolumeClaim?.claimName === requested)
+  const existing = listed(ctx.list("persistentvolumeclaims", namespace).map(nameOf), requested)
+  return {
+    cards: [cardOf(pod), scopeCard(namespace)],
+    rows: [
+      pair(fact("claimName", requested), fact(words("all-of", { kind: "PersistentVolumeClaim" }), existing), false),
+    ],
+    field: specField(pod, `volumes[${volume?.name}].persistentVolumeClaim.claimName`, ctx),
+    command: kubectl("get pvc", namespace),
   }
-  if (cause?.say === "not/driver-error") return refusedByDriver(it)
-  const claim = cause?.say.startsWith("not/claim-") ? (ctx.object(cause.subject) as Claim | undefined) : undefined
-  if (!claim) return undefined
-  const candidate = allReasons(blockers).find(({ say }) => say === "not/volume-unfit" || say === "not/volume-reserved")
+}
+
+/** `reasons` are about the volumes that the claim might have been meant for. */
+export function unboundClaimEvidence(claim: Claim, reasons: readonly Reason[], ctx: DiagnosisContext): Evidence {
+  const candidate = reasons.find(({ subject }) => subject.startsWith("persistentvolumes/"))
   const volume = candidate && (ctx.object(candidate.subject) as Volume | undefined)
-  const isMeant = volume && (cause?.say !== "not/claim-no-class" || storageClassOf(volume) === storageClassOf(claim))
-  if (isMeant) return againstVolume(it, claim, volume, candidate.say === "not/volume-reserved")
   const [path, requested, plural, kind] = claim.spec?.volumeName
     ? ["volumeName", claim.spec.volumeName, "persistentvolumes", "PersistentVolume"]
     : ["storageClassName", storageClassOf(claim), "storageclasses", "StorageClass"]
   const existing = ctx.list(plural).map(nameOf)
+  const isMeant = volume && (requested === "" || existing.includes(requested) || storageClassOf(volume) === requested)
+  if (isMeant) return againstVolume(claim, volume, ctx)
   return {
     cards: [cardOf(claim), scopeCard()],
     rows: [
@@ -52,16 +63,13 @@ export function claimEvidence(it: PodCase): Evidence | undefined {
         existing.includes(requested),
       ),
     ],
-    field: claimField(it, claim, path),
+    field: claimField(claim, path, ctx),
     command: describe(claim),
   }
 }
 
-function refusedByDriver(it: PodCase): Evidence | undefined {
-  const key = allReasons(it.blockers).find(({ subject }) => subject.startsWith("persistentvolumeclaims/"))?.subject
-  const claim = it.ctx.object(key ?? "") as Claim | undefined
-  if (!claim) return undefined
-  const error = causeValue(it, "message").replace(/.*desc = /, "")
+export function driverEvidence(claim: Claim, message: string, ctx: DiagnosisContext): Evidence {
+  const error = message.replace(/.*desc = /, "")
   const isAboutModes = /ReadWrite|ReadOnly|access mode/i.test(error)
   const asked = isAboutModes
     ? fact("accessModes", listed(claim.spec?.accessModes ?? []))
@@ -69,12 +77,13 @@ function refusedByDriver(it: PodCase): Evidence | undefined {
   return {
     cards: [cardOf(claim), { kind: "StorageClass", name: storageClassOf(claim) }],
     rows: [pair(asked, fact(words("answers"), error), false)],
-    field: claimField(it, claim, isAboutModes ? "accessModes" : ""),
+    field: claimField(claim, isAboutModes ? "accessModes" : "", ctx),
     command: describe(claim),
   }
 }
 
-function againstVolume(it: PodCase, claim: Claim, volume: Volume, isReserved: boolean): Evidence {
+function againstVolume(claim: Claim, volume: Volume, ctx: DiagnosisContext): Evidence {
+  const isReserved = !isAvailableTo(claim, volume)
   const [modes, offered] = [claim.spec?.accessModes ?? [], volume.spec?.accessModes ?? []]
   const capacity = textAt(volume, "spec", "capacity", "storage")
   const compared = {
@@ -99,17 +108,19 @@ function againstVolume(it: PodCase, claim: Claim, volume: Volume, isReserved: bo
   return {
     cards: [cardOf(claim), cardOf(volume)],
     rows: [...Object.values(compared), ...(isReserved ? [reserved] : [])],
-    field: isReserved ? fieldOf(volume, "spec.claimRef") : claimField(it, claim, wrong ?? ""),
+    field: isReserved ? fieldOf(volume, "spec.claimRef") : claimField(claim, wrong ?? "", ctx),
     command: kubectl("get pv,pvc", claim.metadata.namespace),
   }
 }
 
 /** A StatefulSet's claims come from its templates. */
-function claimField({ pod, ctx }: PodCase, claim: Claim, path: string): Field {
-  const owner = topOwnerOf(pod, ctx)
+function claimField(claim: Claim, path: string, ctx: DiagnosisContext): Field {
+  const { name, namespace = "" } = claim.metadata
+  const [pod] = podsUsing(ctx, namespace, name)
+  const owner = pod && topOwnerOf(pod, ctx)
   const index = listAt(owner, "spec", "volumeClaimTemplates").findIndex(
-    (each) => claim.metadata.name === `${nameOf(each)}-${pod.metadata.name}`,
+    (each) => name === `${nameOf(each)}-${nameOf(pod)}`,
   )
   const spec = ["spec", path].filter(Boolean).join(".")
-  return index < 0 ? fieldOf(claim, spec) : fieldOf(owner, `spec.volumeClaimTemplates[${index}].${spec}`)
+  return owner && index >= 0 ? fieldOf(owner, `spec.volumeClaimTemplates[${index}].${spec}`) : fieldOf(claim, spec)
 }

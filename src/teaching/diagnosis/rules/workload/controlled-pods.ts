@@ -1,27 +1,35 @@
-import type { DaemonSet } from "../../../../core/api/kinds/apps/daemon-set.ts"
-import type { Node } from "../../../../core/api/kinds/core/node.ts"
-import type { JsonObject } from "../../../../core/base/json.ts"
+import type { Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import { conditionOf, nameOf, numberAt, textAt } from "../../../../core/base/json-path.ts"
-import { eligibilityOf, tolerationsOf } from "../../../../kubernetes/controllers/daemonset/placement.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { whyRefused } from "../access/request-stages.ts"
-import { controllerOutage } from "../node/components.ts"
-import {
-  bounded,
-  controlledBy,
-  eventsOf,
-  isDeleting,
-  keyOf,
-  reason,
-  sinceOf,
-  type DiagnosisContext,
-  type Diagnosis,
-  type Subject,
-} from "../../rule.ts"
-import { schedulingEffects, untoleratedTaint } from "../../../../core/api/rules/tolerations.ts"
+import type { JsonObject } from "../../../../core/base/json.ts"
+import { defineCause, type Reason } from "../../cause.ts"
+import { alone, cardOf, fact, kubectl, type Evidence } from "../../evidence.ts"
+import { podKey } from "../../facts/pods.ts"
+import { cardText } from "../../phrases.ts"
+import { willEnd } from "../../root-causes.ts"
+import { bounded, controlledBy, isDeleting, keyOf, type DiagnosisContext, type Rule, type Subject } from "../../rule.ts"
+import { isActive, specEvidence, tooFewPods, unready, whyNotCreated } from "./missing-pods.ts"
+
+const createdInOrder = defineCause("not/in-order", {
+  text: "Pods are created in order. The next one is created when {{name}} is ready.",
+  role: "effect",
+  isWaiting: true,
+})
+const oldRevision = defineCause("not/old-revision", {
+  text: "{{name}} still has an earlier revision of the template. A StatefulSet does not replace a Pod that is not ready, so delete the Pod.",
+})
+const heldBack = defineCause("not/partition", {
+  text: "{{name}} has the partition {{partition}}, so Pods with a lower ordinal keep the old template.",
+})
+
+const awaitsOldPod = defineCause("not/old-pod", {
+  text: "StatefulSet {{name}} starts no replacement for {{pod}} until the old Pod is known to be gone. Two Pods of one name could write to the same volume.",
+  card: cardText("oldPod", "No new {{pod}} starts until the old one is known to be gone"),
+  gate: "created",
+  role: "final",
+})
 
 /** A ReplicaSet or StatefulSet with too few ready Pods: some have not been created, or are not ready. */
-export const replicaSetPods: Diagnosis = {
+export const replicaSetPods: Rule = {
   kinds: ["ReplicaSet", "ReplicationController", "StatefulSet"],
   reasons(subject, ctx) {
     if (isDeleting(subject)) return []
@@ -32,8 +40,8 @@ export const replicaSetPods: Diagnosis = {
     return [
       ...(missing > 0
         ? [
-            reason("not/too-few", { name, wanted: desired, count: missing, present: pods.length }, key, {
-              reasons: [...inOrder(subject, pods), ...whyNotCreated(subject, ctx)],
+            tooFewPods({ name, wanted: desired, count: missing, present: pods.length }, key, {
+              reasons: [...oldPodsInTheWay(subject, ctx), ...inOrder(subject, pods), ...whyNotCreated(subject, ctx)],
             }),
           ]
         : []),
@@ -53,7 +61,31 @@ function inOrder({ object }: Subject, pods: readonly JsonObject[]): readonly Rea
     textAt(object, "spec", "podManagementPolicy") === "OrderedReady"
       ? pods.find((pod) => textAt(conditionOf(pod, "Ready"), "status") !== "True")
       : undefined
-  return first ? [reason("not/in-order", { name: nameOf(first) }, keyOf(first))] : []
+  const evidence = (): Evidence => specEvidence(object, "podManagementPolicy", false)
+  return first ? [createdInOrder({ name: nameOf(first) }, keyOf(first), { evidence })] : []
+}
+
+/** Two Pods of one name could corrupt their volume, so a StatefulSet never replaces one that may still be running. */
+function oldPodsInTheWay(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
+  const { kind, key, name, namespace } = subject
+  if (kind.kind !== "StatefulSet") return []
+  const terminating = (controlledBy(ctx, "pods", subject) as readonly Pod[]).filter((pod) =>
+    isDeleting({ object: pod }),
+  )
+  return bounded(terminating, (pod) => {
+    const about = { name, pod: pod.metadata.name, node: pod.spec.nodeName ?? "" }
+    const reasons = ctx.blockersOf(podKey(pod))
+    if (willEnd(reasons)) return []
+    const evidence = (): Evidence => ({
+      cards: [cardOf(pod)],
+      rows: [
+        alone(fact("deletionTimestamp", pod.metadata.deletionTimestamp), true),
+        alone(fact("nodeName", about.node)),
+      ],
+      command: kubectl(`get pod ${about.pod} -o wide`, namespace),
+    })
+    return [awaitsOldPod(about, key, { since: reasons[0]?.since, reasons, evidence })]
+  })
 }
 
 /** A StatefulSet with ordered Pods waits for a broken one even after its template has been repaired. */
@@ -64,96 +96,11 @@ function stuckOnOldRevision({ object }: Subject, pods: readonly JsonObject[]): r
     const own = textAt(pod, "metadata", "labels", "controller-revision-hash")
     return own !== revision && textAt(conditionOf(pod, "Ready"), "status") !== "True"
   })
-  return stuck ? [reason("not/old-revision", { name: nameOf(stuck) }, keyOf(stuck))] : []
+  return stuck ? [oldRevision({ name: nameOf(stuck) }, keyOf(stuck))] : []
 }
 
 function heldByPartition({ object, key, name }: Subject): readonly Reason[] {
   const partition = numberAt(object, "spec", "updateStrategy", "rollingUpdate", "partition")
   const isUpdating = textAt(object, "status", "updateRevision") !== textAt(object, "status", "currentRevision")
-  return partition > 0 && isUpdating ? [reason("not/partition", { name, partition }, key)] : []
-}
-
-/**
- * A DaemonSet's missing and unready Pods. Even if it has none of those, it lists the nodes that run no Pod because the
- * Pod template does not select them or does not tolerate their taints.
- */
-export const daemonSetPods: Diagnosis = {
-  kinds: ["DaemonSet"],
-  reasons(subject, ctx) {
-    if (isDeleting(subject)) return []
-    const { object, key, name } = subject
-    const pods = controlledBy(ctx, "pods", subject).filter(isActive)
-    const nodes = ctx.list("nodes") as readonly Node[]
-    const eligible = nodes.filter((node) => eligibilityOf(node, object as DaemonSet).shouldRun)
-    const missing = eligible.length - pods.length
-    const left = nodes.filter(
-      (node) => !eligible.includes(node) && !pods.some((pod) => textAt(pod, "spec", "nodeName") === node.metadata.name),
-    )
-    return [
-      ...(missing > 0
-        ? [
-            reason("not/too-few", { name, wanted: eligible.length, count: missing, present: pods.length }, key, {
-              reasons: whyNotCreated(subject, ctx),
-            }),
-          ]
-        : []),
-      ...unready(pods, ctx),
-      ...bounded(left, (node) => [notEligible(name, object as DaemonSet, node)]),
-    ]
-  },
-}
-
-/** A taint is to blame only on a node that the template selects, and only if the Pod does not tolerate it. */
-function notEligible(name: string, set: DaemonSet, node: Node): Reason {
-  const isSelected = eligibilityOf({ ...node, spec: { ...node.spec, taints: [] } }, set).shouldRun
-  const tolerations = tolerationsOf(set.spec?.template.spec)
-  const taints = (node.spec?.taints ?? [])
-    .filter((taint) => untoleratedTaint([taint], tolerations, schedulingEffects))
-    .map(({ key, effect }) => `${key}:${effect}`)
-  const about = { name, node: node.metadata.name, taints: taints.join(", "), context: isSelected ? "" : "selector" }
-  return reason("not/not-eligible", about, `nodes/${node.metadata.name}`)
-}
-
-const isActive = (pod: JsonObject): boolean =>
-  !["Succeeded", "Failed"].includes(textAt(pod, "status", "phase")) &&
-  textAt(pod, "metadata", "deletionTimestamp") === ""
-
-/** Pods that are not ready, each with its own reasons. */
-export function unready(pods: readonly JsonObject[], ctx: DiagnosisContext): readonly Reason[] {
-  const waiting = pods.filter((pod) => textAt(conditionOf(pod, "Ready"), "status") !== "True")
-  return bounded(waiting, (pod) => [
-    reason("not/pod", { name: nameOf(pod), phase: textAt(pod, "status", "phase") }, keyOf(pod), {
-      since: sinceOf(
-        ctx,
-        textAt(conditionOf(pod, "Ready"), "lastTransitionTime"),
-        textAt(pod, "metadata", "creationTimestamp"),
-      ),
-      reasons: ctx.blockersOf(keyOf(pod)),
-    }),
-  ])
-}
-
-/** Why Pods were not created: the controller manager is unavailable, or the API server refused them. */
-export function whyNotCreated(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
-  const { object, key } = subject
-  const failure = conditionOf(object, "ReplicaFailure")
-  const refused = eventsOf(ctx, subject).findLast((event) => event.reason === "FailedCreate")
-  const message =
-    textAt(failure, "status") === "True"
-      ? textAt(failure, "message")
-      : (refused?.message.replace(/^(?:Error creating|.* failed error): /, "") ?? "")
-  const outage = controllerOutage(ctx, subject)
-  if (outage) return [outage]
-  const withoutName = (text: string): string => text.replace(/"[^"]*"/, "")
-  const request = ctx.refusal(
-    (entry) => entry.namespace === subject.namespace && withoutName(entry.message) === withoutName(message),
-  )
-  if (message !== "")
-    return [
-      reason("not/create-refused", { message, count: refused?.count ?? 1 }, key, {
-        since: sinceOf(ctx, textAt(failure, "lastTransitionTime"), refused?.last ?? ""),
-        reasons: request ? whyRefused(request) : [],
-      }),
-    ]
-  return []
+  return partition > 0 && isUpdating ? [heldBack({ name, partition }, key)] : []
 }

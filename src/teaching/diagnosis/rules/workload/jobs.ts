@@ -1,28 +1,83 @@
+import { conditionOf, listAt, nameOf, numberAt, textAt, textsAt } from "../../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../../core/base/json.ts"
-import { conditionOf, listAt, nameOf, textAt } from "../../../../core/base/json-path.ts"
-import type { Reason } from "../../../why/contract.ts"
-import { unready, whyNotCreated } from "./controlled-pods.ts"
-import { clockOf, controlledBy, isDeleting, keyOf, reason, type Diagnosis, type Subject } from "../../rule.ts"
+import { defineCause, type Reason } from "../../cause.ts"
+import { alone, cardOf, describe, fact, fieldOf, type Evidence } from "../../evidence.ts"
+import { specField, topOwnerOf } from "../../facts/pod-case.ts"
+import { words } from "../../phrases.ts"
+import { clockOf, controlledBy, isDeleting, keyOf, type DiagnosisContext, type Rule, type Subject } from "../../rule.ts"
+import { specEvidence, unready, whyNotCreated } from "./missing-pods.ts"
+
+const suspended = defineCause("not/suspended", {
+  text: "{{kind}} {{name}} is suspended, so it starts nothing.",
+  gate: "created",
+  certainty: "doubtful",
+})
+const jobFailed = defineCause("not/job-failed", {
+  text: "Job {{name}} has failed: {{message}}",
+  gate: "completed",
+})
+const runsOverlap = defineCause("not/jobs-overlap", {
+  text: "The runs of {{name}} overlap: {{jobs}} of its Jobs are active. Its concurrencyPolicy allows that.",
+})
+const latestJobStuck = defineCause("not/latest-job", {
+  text: "Its latest Job, {{name}}, is not making progress.",
+})
+const runsSkipped = defineCause("note/runs-skipped", {
+  text: "Job {{job}} is still running. Until it ends, {{name}} skips its runs: its concurrencyPolicy is Forbid.",
+})
+const schedule = defineCause("note/schedule", {
+  text: {
+    default: "{{name}} has the schedule {{schedule}}. It last started a Job at {{time}}.",
+    never: "{{name}} has the schedule {{schedule}}, and has not started a Job yet.",
+  },
+})
 
 const isSuspended = (object: JsonObject): boolean => (object["spec"] as JsonObject | undefined)?.["suspend"] === true
 const has = (job: JsonObject, condition: string): boolean => textAt(conditionOf(job, condition), "status") === "True"
 
 /** A Job that is suspended or has failed, or whose Pods do not run. */
-export const jobNotComplete: Diagnosis = {
+export const jobNotComplete: Rule = {
   kinds: ["Job"],
   reasons(subject, ctx) {
-    const { object, key, name } = subject
+    const { object } = subject
     if (isDeleting(subject) || has(object, "Complete")) return []
-    if (isSuspended(object)) return [reason("not/suspended", { name, kind: "Job" }, key)]
+    if (isSuspended(object)) return [suspension(subject)]
     const pods = controlledBy(ctx, "pods", subject).filter((pod) => textAt(pod, "status", "phase") !== "Succeeded")
     const reasons = pods.length === 0 ? whyNotCreated(subject, ctx) : unready(pods, ctx)
-    const message = textAt(conditionOf(object, "Failed"), "message")
-    return has(object, "Failed") ? [reason("not/job-failed", { name, message }, key, { reasons })] : reasons
+    return has(object, "Failed") ? [failure(subject, reasons, ctx)] : reasons
   },
 }
 
+const suspension = ({ object, key, name, kind }: Subject): Reason =>
+  suspended({ name, kind: kind.kind }, key, { evidence: () => specEvidence(object, "suspend") })
+
+function failure({ object: job, key, name }: Subject, reasons: readonly Reason[], ctx: DiagnosisContext): Reason {
+  const [word, message] = [textAt(conditionOf(job, "Failed"), "reason"), textAt(conditionOf(job, "Failed"), "message")]
+  const isLate = word === "DeadlineExceeded"
+  const limit = isLate ? "activeDeadlineSeconds" : "backoffLimit"
+  function evidence(): Evidence {
+    const owner = topOwnerOf(job, ctx)
+    const [container] = listAt(job, "spec", "template", "spec", "containers")
+    const command = [...textsAt(container, "command"), ...textsAt(container, "args")].join(" ")
+    return {
+      cards: [cardOf(job)],
+      rows: [
+        alone(fact(limit, numberAt(job, "spec", limit)), isLate),
+        ...(command ? [alone(fact("command", command))] : []),
+      ],
+      // More tries do not help a program that fails each time.
+      field: isLate
+        ? fieldOf(owner, `${owner === job ? "spec" : "spec.jobTemplate.spec"}.${limit}`)
+        : specField(job, `containers[${textAt(container, "name")}]`, ctx),
+      command: describe(job),
+    }
+  }
+  const intro = isLate || reasons.length > 0 ? undefined : words("kept-failing")
+  return jobFailed({ name, message }, key, { reasons, card: message, word, intro, evidence })
+}
+
 /** A CronJob that is suspended, whose runs overlap, or whose latest Job does not work. */
-export const cronJobNotRunning: Diagnosis = {
+export const cronJobNotRunning: Rule = {
   kinds: ["CronJob"],
   reasons(subject, ctx) {
     const { object, key, name } = subject
@@ -33,11 +88,9 @@ export const cronJobNotRunning: Diagnosis = {
       .at(-1)
     const reasons = latest ? ctx.blockersOf(keyOf(latest)) : []
     return [
-      ...(isSuspended(object) ? [reason("not/suspended", { name, kind: "CronJob" }, key)] : []),
-      ...(active.length > 1 ? [reason("not/jobs-overlap", { name, jobs: active.length }, key)] : []),
-      ...(latest && reasons.length > 0
-        ? [reason("not/latest-job", { name: nameOf(latest) }, keyOf(latest), { reasons })]
-        : []),
+      ...(isSuspended(object) ? [suspension(subject)] : []),
+      ...(active.length > 1 ? [runsOverlap({ name, jobs: active.length }, key)] : []),
+      ...(latest && reasons.length > 0 ? [latestJobStuck({ name: nameOf(latest) }, keyOf(latest), { reasons })] : []),
     ]
   },
 }
@@ -54,9 +107,9 @@ export function cronJobNotes({ object, key, name }: Subject): readonly Reason[] 
   }
   return [
     ...(running && textAt(object, "spec", "concurrencyPolicy") === "Forbid"
-      ? [reason("note/runs-skipped", { name, job: textAt(running, "name") }, key)]
+      ? [runsSkipped({ name, job: textAt(running, "name") }, key)]
       : []),
-    reason("note/schedule", about, key),
+    schedule(about, key),
   ]
 }
 

@@ -1,24 +1,26 @@
 // The layout of every view, without a browser: over the states of the lessons, and over random clusters.
 import * as fc from "fast-check"
 import { describe, expect, test } from "vitest"
-import { viewHosts } from "../../../../worker/observers/host-view.ts"
-import { viewControlPlane, viewEtcd } from "../../../../worker/views/control-plane-view.ts"
-import { viewGraph } from "../../../../worker/views/graph/graph.ts"
-import { VisitFeed } from "../../../../worker/views/visits/visit-feed.ts"
-import { viewNetwork } from "../../../../worker/views/network-view.ts"
-import { ObjectTracker } from "../../../../worker/views/object-changes.ts"
-import { viewPodDetail } from "../../../../worker/views/pod-detail.ts"
 import { builtinLessons, filesIn, lessonFoldersIn } from "../../../../cli/lesson-folders.ts"
-import type { HeadlessCluster } from "../../../../world/cluster/headless-cluster.ts"
-import { etcdSnapshot } from "../../../../world/cluster/observe.ts"
+import { caseCount } from "../../../../dev/testing/case-count.ts"
+import { en } from "../../../../messages/en.ts"
+import { initMessages, translateMessage as t } from "../../../../messages/format.ts"
+import { cardSnapshot } from "../../../../teaching/diagnosis/facts/snapshot.ts"
 import { attemptsIn, runAttempts } from "../../../../teaching/lessons/check/attempts.ts"
 import { directionAt } from "../../../../teaching/lessons/direction.ts"
 import { readLesson } from "../../../../teaching/lessons/read/lesson.ts"
-import { en } from "../../../../messages/en.ts"
-import { initMessages, translateMessage as t } from "../../../../messages/format.ts"
+import { viewHosts } from "../../../../worker/observers/host-view.ts"
 import type { GraphEdge, GraphObject, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
-import { caseCount } from "../../../../dev/testing/case-count.ts"
+import { viewControlPlane, viewEtcd } from "../../../../worker/views/control-plane-view.ts"
+import { viewGraph } from "../../../../worker/views/graph/graph.ts"
+import { viewMachines } from "../../../../worker/views/machine/machine-view.ts"
+import { viewNetwork } from "../../../../worker/views/network-view.ts"
+import { ObjectTracker } from "../../../../worker/views/object-changes.ts"
+import { viewPodDetail } from "../../../../worker/views/pod-detail.ts"
+import { VisitFeed } from "../../../../worker/views/visits/visit-feed.ts"
+import type { HeadlessCluster } from "../../../../world/cluster/headless-cluster.ts"
+import { etcdSnapshot } from "../../../../world/cluster/observe.ts"
 import { applicationSubject, shownGraph } from "../application/layout.ts"
 import { geometryOf } from "../canvas/geometry.ts"
 import { placeNotes } from "../canvas/notes.ts"
@@ -26,10 +28,9 @@ import { outOfView, revealingAll } from "../canvas/viewport.ts"
 import { appearancesOf } from "../cards/appearance.ts"
 import type { ClusterFacts } from "../cluster/facts.ts"
 import { clusterSubject } from "../cluster/layout.ts"
-import { viewMachines } from "../../../../worker/views/machine/machine-view.ts"
-import { machineSubject } from "../machine/layout.ts"
 import { controlPlaneSubject } from "../control-plane/layout.ts"
 import { displayOf, type Display } from "../direction.ts"
+import { machineSubject } from "../machine/layout.ts"
 import { networkSubject } from "../network/layout.ts"
 import { capacityOf } from "../overview/grid.ts"
 import { gridOf } from "../overview/layout.ts"
@@ -110,10 +111,14 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const objects = new ObjectTracker(kernel.setup.epochMicros)
   objects.replaceAll(etcdSnapshot(kernel)?.changes ?? [])
   const hidden = ["kube-system"]
-  const [hosts, etcd, graph] = [viewHosts(kernel), viewEtcd(kernel), viewGraph(objects, hidden, {}, display)]
+  const [hosts, etcd, graph] = [
+    viewHosts(kernel),
+    viewEtcd(kernel),
+    viewGraph(objects, hidden, {}, { ...display, cluster: cardSnapshot(kernel) }),
+  ]
   const nodes = new Map(objects.nodeViews().map((node) => [node.name, node]))
   const appearances = appearancesOf(t, graph)
-  const detail = viewPodDetail(objects, undefined, hidden, {})
+  const detail = viewPodDetail(objects, cardSnapshot(kernel), undefined, hidden, {})
   const { visits } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
   const common = { appearances, visits, named: [] }
   return {

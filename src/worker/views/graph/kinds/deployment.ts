@@ -2,8 +2,7 @@ import type { IDeployment } from "kubernetes-models/apps/v1"
 import type { Served } from "../../../../core/api/meta.ts"
 import type { Fact } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
-import { creationFault } from "../faults.ts"
-import { conditionMessage, readyReplicas } from "../replicas.ts"
+import { readyReplicas } from "../replicas.ts"
 import { revisionOf } from "./replica-set.ts"
 
 export const deployment: GraphKind<Served<IDeployment>> = {
@@ -23,13 +22,9 @@ export const deployment: GraphKind<Served<IDeployment>> = {
     const recreates = spec?.strategy?.type === "Recreate"
     const rollout: Fact = recreates ? { say: "recreating" } : gradual
     const strategy: Fact | undefined = recreates ? { say: "recreates" } : undefined
-    const stall = conditionMessage(status?.conditions, "Progressing", "False")
     return {
       ...readyReplicas(status?.readyReplicas, spec?.replicas),
       detail: spec?.paused ? { say: "paused" } : isRolling ? rollout : strategy,
-      problem:
-        creationFault(conditionMessage(status?.conditions, "ReplicaFailure", "True")) ??
-        (stall?.includes("timed out") ? { say: "rolloutTimedOut" } : stall),
     }
   },
 }

@@ -34,7 +34,6 @@ export const gateway: GraphKind<Gateway> = {
       detail: (spec?.listeners ?? [])
         .map(({ protocol, hostname = "", port }) => `${protocol} ${hostname}:${port}`)
         .join(", "),
-      problem: problem?.message,
     }
   },
 }
@@ -97,7 +96,6 @@ export const httpRoute: GraphKind<HttpRoute> = {
       look: problem ? "failed" : parents.length > 0 ? "ready" : "starting",
       status: hostnames.join(", ") || { say: "anyHost" },
       detail: parents.length > 0 ? divisionText(rules) || undefined : { say: "notAttached" },
-      problem: problem?.message,
       references: [...toGateways, ...toServices],
     }
   },

@@ -7,8 +7,6 @@ import type { GraphKind } from "../contract.ts"
 import type { ObjectIndex } from "../object-index.ts"
 import { conditionMessage } from "../replicas.ts"
 
-const lastClause = (message: string): string => message.replace(/^.*: /, "").replace(/ of Pod .*/, "")
-
 /** Of its utilization metrics, the one that asks for the most replicas, because that one decides. */
 function loadOf({ spec, status }: Served<IHorizontalPodAutoscaler>): Load | undefined {
   const loads = (spec?.metrics ?? []).flatMap(({ resource: metric }): Load | [] => {
@@ -51,9 +49,6 @@ export const horizontalPodAutoscaler: GraphKind<Served<IHorizontalPodAutoscaler>
       load: loadOf(autoscaler),
       status: { say: "scales", about: { min: spec.minReplicas ?? 1, max: spec.maxReplicas } },
       detail: inactive ? undefined : (caveat ?? restraintOf(autoscaler)),
-      problem: inactive?.includes("unable to compute")
-        ? { say: "noMetrics", about: { cause: lastClause(inactive) } }
-        : inactive,
       references: [{ key, type: "scales" }],
     }
   },

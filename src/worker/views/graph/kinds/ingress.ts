@@ -2,7 +2,6 @@ import type { IIngress } from "kubernetes-models/networking.k8s.io/v1"
 import type { IService } from "kubernetes-models/v1"
 import type { Served } from "../../../../core/api/meta.ts"
 import { backendsOf, missingPort } from "../../../../teaching/diagnosis/facts/pods.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
 
 export const ingress: GraphKind<Served<IIngress>> = {
@@ -17,13 +16,10 @@ export const ingress: GraphKind<Served<IIngress>> = {
     const backends = backendsOf(object).map((backend) => {
       const key = `services/${metadata.namespace}/${backend.name}`
       const service = index.all.get(key) as Served<IService> | undefined
-      return { key, name: backend.name, wrongPort: service && missingPort(backend, service) }
+      return { key, wrongPort: service && missingPort(backend, service) }
     })
     const isReached = (key: string): boolean =>
       backends.some((backend) => backend.key === key && backend.wrongPort === undefined)
-    const [portFault] = backends.flatMap(({ name, wrongPort }): readonly Fact[] =>
-      wrongPort === undefined ? [] : [{ say: "noSuchPort", about: { service: name, port: wrongPort } }],
-    )
     const hasAddress = Boolean(status?.loadBalancer?.ingress?.length)
     const className = spec?.ingressClassName ?? metadata.annotations?.["kubernetes.io/ingress.class"]
     return {
@@ -32,7 +28,6 @@ export const ingress: GraphKind<Served<IIngress>> = {
       detail: hasAddress
         ? undefined
         : { say: index.all.has(`ingressclasses/${className}`) ? "addressUnpublished" : "noAddress" },
-      problem: hasAddress || className ? portFault : { say: "noIngressClass" },
       references: backends.map(({ key }) => ({ key, type: "routes", inactive: !isReached(key) })),
     }
   },

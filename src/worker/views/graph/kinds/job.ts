@@ -2,7 +2,6 @@ import type { ICronJob, IJob } from "kubernetes-models/batch/v1"
 import type { Served } from "../../../../core/api/meta.ts"
 import type { GraphKind } from "../contract.ts"
 import { fieldsText } from "../fields-text.ts"
-import { conditionMessage } from "../replicas.ts"
 
 export const job: GraphKind<Served<IJob>> = {
   kind: "Job",
@@ -14,7 +13,6 @@ export const job: GraphKind<Served<IJob>> = {
       status: { say: "completions", about: { completions: count } },
       count,
       detail: status?.failed ? { say: "failedPods", about: { count: status.failed } } : undefined,
-      problem: conditionMessage(status?.conditions, "Failed", "True"),
     }
   },
 }

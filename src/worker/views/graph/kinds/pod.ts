@@ -1,22 +1,17 @@
-import { possibleWriter } from "../../../../core/api/images/assumptions.ts"
-import { isSidecar, type Container, type ContainerStatus, type Pod } from "../../../../core/api/kinds/core/pod/types.ts"
+import { isSidecar, type Container, type Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import { podRequests } from "../../../../core/api/rules/pod-requests.ts"
 import type { JsonObject } from "../../../../core/base/json.ts"
 import { formatQuantity, milliQuantity, quantityOf } from "../../../../core/base/quantity.ts"
+import { statusOf } from "../../../../teaching/diagnosis/facts/pod-case.ts"
 import type { Fact, GraphObject } from "../../../protocol/diagram.ts"
 import { nodeStatus } from "../../node-view.ts"
 import { viewPod } from "../../pod-view.ts"
 import { extendedAmounts, extendedRequestedBy, hasEnded, requestedBy } from "../allocation.ts"
-import { attachProblem } from "../attachments.ts"
 import type { GraphKind } from "../contract.ts"
-import { containerProblem, firstSentence, schedulingFault } from "../faults.ts"
-import type { ObjectIndex } from "../object-index.ts"
 import { placementRule } from "../placement-rule.ts"
-import { missingDependency, podDependencies, type Dependency } from "../pod-dependencies.ts"
-import { conditionMessage, shortDigest, shortImage } from "../replicas.ts"
+import { podDependencies, type Dependency } from "../pod-dependencies.ts"
 import { podRevision } from "../pod-revision.ts"
-import { unreachableProblem } from "../unreachable.ts"
-import { hasOutdatedImageError } from "../../../../core/api/images/outdated-error.ts"
+import { shortDigest, shortImage } from "../replicas.ts"
 
 export const pod: GraphKind<Pod> = {
   kind: "Pod",
@@ -33,7 +28,6 @@ export const pod: GraphKind<Pod> = {
 
       detail: detailOf(object) ?? (object.metadata.ownerReferences?.length ? undefined : { say: "noOwner" }),
       placement: placementRule(object),
-      problem: isUnreachable && look !== "completed" ? unreachableProblem(object, index) : problemOf(object, index),
       revision: revision?.number === 1 && revision.stage === "current" ? undefined : revision,
       pod: { node, ip, restarts, standIn },
       requested: requestedBy(object),
@@ -63,11 +57,13 @@ function accountOf({ metadata, spec: { serviceAccountName: name = "" } }: Pod): 
 function detailOf(object: Pod): Fact | undefined {
   const { nodeName, containers, initContainers = [] } = object.spec
   if (!nodeName) return object.status.conditions?.length ? requestsOf(object) : undefined
-  const init = initContainers.find((each) => !isSidecar(each) && statusOf(object, each)?.state?.running)
+  const init = initContainers.find(
+    (each) => !isSidecar(each) && statusOf({ pod: object, container: each })?.state?.running,
+  )
   if (init) return { say: "initialising", about: { name: init.name } }
   // Every new Pod waits for its probe, so this is no problem in itself.
   const awaitsProbe = (container: Container): boolean => {
-    const status = statusOf(object, container)
+    const status = statusOf({ pod: object, container })
     return container.readinessProbe !== undefined && status?.started === true && !status.ready
   }
   if (containers.some(awaitsProbe)) return { say: "readinessFailing" }
@@ -95,7 +91,9 @@ function factsOf(object: Pod): NonNullable<GraphObject["facts"]> {
       .join(", "),
     priority: String(priority),
     images: containers.map(({ image }) => shortImage(image)).join(", "),
-    digests: containers.flatMap((each) => shortDigest(statusOf(object, each)?.imageID) || []).join(", "),
+    digests: containers
+      .flatMap((each) => shortDigest(statusOf({ pod: object, container: each })?.imageID) || [])
+      .join(", "),
     owner: owner ? `${owner.kind} ${owner.name}` : "",
   }
 }
@@ -118,41 +116,3 @@ function requestedAmounts(object: Pod): string {
   ]
   return amounts.join(", ")
 }
-
-function problemOf(object: Pod, index: ObjectIndex): Fact | undefined {
-  const { metadata, spec, status } = object
-  if (metadata.deletionTimestamp || status.phase === "Succeeded") return undefined
-  if (!spec.nodeName) return schedulingProblem(object)
-  if (!index.all.has(`nodes/${spec.nodeName}`)) return { say: "notFound", about: { kind: "Node", name: spec.nodeName } }
-  const missing =
-    status.phase === "Pending" ? (awaitedObject(object, index) ?? attachProblem(object, index)) : undefined
-  const containers = [...(spec.initContainers ?? []), ...spec.containers]
-  return (
-    missing ?? firstSentence(status.message) ?? containers.map((each) => currentProblem(object, each)).find(Boolean)
-  )
-}
-
-/** A container's problem, unless its image has been changed since. */
-export function currentProblem(object: Pod, container: Container): Fact | undefined {
-  const status = statusOf(object, container)
-  return status && hasOutdatedImageError(object, status) ? undefined : containerProblem(container, status)
-}
-
-/** The first missing dependency, with the stand-in whose real program might have created it. */
-function awaitedObject(object: Pod, index: ObjectIndex): Fact | undefined {
-  const missing = missingDependency(podDependencies(object), index)
-  if (typeof missing !== "object" || missing.about?.["kind"] === "PersistentVolumeClaim") return missing
-  const image = possibleWriter(index.pods.filter(({ metadata }) => metadata.namespace === object.metadata.namespace))
-  return image ? { say: "notFoundBesideStandIn", about: { ...missing.about, image } } : missing
-}
-
-function schedulingProblem({ spec: { schedulerName: name }, status }: Pod): Fact | undefined {
-  const reasons = schedulingFault(conditionMessage(status.conditions, "PodScheduled", "False"))
-  return reasons ?? (name && name !== "default-scheduler" ? { say: "otherScheduler", about: { name } } : undefined)
-}
-
-/** The status that the kubelet last reported for a container. */
-export const statusOf = ({ status }: Pod, { name }: Container): ContainerStatus | undefined =>
-  [status.initContainerStatuses, status.containerStatuses, status.ephemeralContainerStatuses]
-    .flat()
-    .find((each) => each?.name === name)

@@ -68,9 +68,6 @@ export const roleBinding: GraphKind<Binding> = {
         ? { say: "appliesIn", about: { namespace: metadata.namespace } }
         : { say: "appliesEverywhere" },
       detail: others.join(", ") || undefined,
-      problem: index.all.has(roleKey(binding))
-        ? undefined
-        : { say: "notFound", about: { kind: roleRef.kind, name: roleRef.name } },
       references: [
         ...accountKeys(binding).map((key): Reference => ({ key, type: "subject", reversed: true })),
         { key: roleKey(binding), type: "grants" },

@@ -4,9 +4,8 @@ import type { ApiObject, Served } from "../../../../core/api/meta.ts"
 import { revisionAnnotation } from "../../../../kubernetes/controllers/deployment/revisions.ts"
 import type { Revision } from "../../../protocol/diagram.ts"
 import type { GraphKind } from "../contract.ts"
-import { creationFault } from "../faults.ts"
 import type { ObjectIndex } from "../object-index.ts"
-import { conditionMessage, readyReplicas, shortImage } from "../replicas.ts"
+import { readyReplicas, shortImage } from "../replicas.ts"
 
 const numberOf = ({ metadata }: ApiObject): number => Number(metadata.annotations?.[revisionAnnotation]) || 0
 
@@ -32,7 +31,6 @@ export const replicaSet: GraphKind<Served<IReplicaSet>> = {
   describe: (object, index) => ({
     ...readyReplicas(object.status?.readyReplicas, object.spec?.replicas),
     detail: shortImage(object.spec?.template?.spec?.containers[0]?.image),
-    problem: creationFault(conditionMessage(object.status?.conditions, "ReplicaFailure", "True")),
     revision: revisionOf(object, index),
   }),
 }

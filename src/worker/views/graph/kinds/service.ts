@@ -1,10 +1,8 @@
 import type { IService } from "kubernetes-models/v1"
-import type { Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import type { Served } from "../../../../core/api/meta.ts"
-import { fromMap, matches, selectorText, type LabelSelector } from "../../../../core/api/selectors.ts"
-import type { Fact } from "../../../protocol/diagram.ts"
+import { fromMap, matches, selectorText } from "../../../../core/api/selectors.ts"
 import type { GraphKind } from "../contract.ts"
-import { pluralOf, podKey, type ObjectIndex } from "../object-index.ts"
+import { podKey } from "../object-index.ts"
 
 export const service: GraphKind<Served<IService>> = {
   kind: "Service",
@@ -23,20 +21,11 @@ export const service: GraphKind<Served<IService>> = {
     const count = ready.size + nonPodAddresses.length
     const [external] = status?.loadBalancer?.ingress ?? []
     const ports = [portsOf(spec, external?.ip ?? external?.hostname), ...restrictionsOf(spec)].join(" · ")
-    const pending: Fact | undefined =
-      spec.type === "LoadBalancer" && !external ? { say: "externalIpPending" } : undefined
-    const selectsNothing = selector.length > 0 && selected.length === 0
     return {
       look: count > 0 ? "ready" : "failed",
       status: { say: "endpoints", about: { count } },
-
       detail: selector.length > 0 ? { say: "selector", about: { ports, selector: selectorText(selector) } } : ports,
-      problem:
-        count > 0
-          ? pending
-          : selectsNothing
-            ? (idleWorkload(selector, namespace, index) ?? mismatch(selector, pods))
-            : { say: "noReadyEndpoints" },
+      problem: count > 0 ? undefined : { say: "noReadyEndpoints" },
       address: summary,
       isExposed: spec.type === "NodePort" || spec.type === "LoadBalancer",
       hasLocalPolicy: spec.externalTrafficPolicy === "Local" || spec.internalTrafficPolicy === "Local",
@@ -63,38 +52,4 @@ function restrictionsOf(spec: NonNullable<IService["spec"]>): readonly string[] 
     ...policies.map((name) => `${name}: Local`),
     ...(ranges.length > 0 ? [`loadBalancerSourceRanges: ${ranges.join(", ")}`] : []),
   ]
-}
-
-/** The selector is not to blame if it matches the Pod template of a workload that has no Pods. */
-function idleWorkload(selector: LabelSelector, namespace: string, index: ObjectIndex): Fact | undefined {
-  for (const [key, object] of index.all) {
-    if (!workloadPlurals.includes(pluralOf(key)) || object.metadata.namespace !== namespace) continue
-    const { spec } = object as {
-      readonly spec?: { readonly replicas?: number; readonly template?: Pick<Pod, "metadata"> }
-    }
-    if (matches(selector, spec?.template?.metadata?.labels))
-      return {
-        say: spec?.replicas === 0 ? "scaledToZero" : "workloadHasNoPods",
-        about: { kind: object.kind, name: object.metadata.name },
-      }
-  }
-  return undefined
-}
-
-const workloadPlurals = ["deployments", "statefulsets", "daemonsets"]
-const labelsShownMax = 3
-
-/**
- * Puts the selector beside the values that Pods do have for its keys, if those are few. If a workload is labelled with
- * other keys, the list could leave out the very Pods that were meant, so there is none.
- */
-function mismatch(selector: LabelSelector, pods: readonly Pod[]): Fact {
-  const labelsOf = ({ metadata: { labels = {} } }: Pod): readonly string[] =>
-    selector.filter(({ key }) => Object.hasOwn(labels, key)).map(({ key }) => `${key}=${labels[key]}`)
-  const found = new Set(pods.flatMap(labelsOf))
-  const omitsWorkload = pods.some((pod) => pod.metadata.ownerReferences?.length && labelsOf(pod).length === 0)
-  const about = { selector: selectorText(selector) }
-  return omitsWorkload || found.size === 0 || found.size > labelsShownMax
-    ? { say: "noMatch", about }
-    : { say: "nearMatch", about: { ...about, labels: [...found].sort().join(", ") } }
 }
