@@ -2,7 +2,11 @@ import { globSync, readFileSync } from "node:fs"
 import { expect, test } from "vitest"
 import { pathLines } from "./path.ts"
 
-const source = globSync(["src/teaching/path/**/*.ts", "src/worker/paths/*.ts", "src/worker/session/start-test/*.ts"])
+const source = globSync([
+  "src/teaching/{diagnosis,path}/**/*.ts",
+  "src/worker/paths/*.ts",
+  "src/worker/session/start-test/*.ts",
+])
   .filter((file) => !file.endsWith(".test.ts"))
   .map((file) => readFileSync(file, "utf8"))
   .join("")

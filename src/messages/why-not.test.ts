@@ -127,7 +127,7 @@ const pod = ({ name = "web-1", metadata = {}, spec = {}, status = {} }: PodParts
     creationTimestamp: at("00:20"),
     ...metadata,
   },
-  spec: { nodeName: "node-1", containers: [{ name: "nginx" }], ...spec },
+  spec: { nodeName: "node-1", containers: [{ name: "nginx", image: "ngnix" }], ...spec },
   status: { phase: "Pending", ...status },
 })
 const notReady = (...containerStatuses: readonly JsonObject[]): JsonObject => ({
@@ -441,6 +441,7 @@ const bound: readonly Case[] = [
     {
       objects: [
         pod({
+          spec: { initContainers: [{ name: "wait", image: "busybox" }] },
           status: {
             ...waiting("PodInitializing"),
             initContainerStatuses: [

@@ -580,7 +580,7 @@ test.for<readonly [string, string, Options?]>([
   [
     `kubectl patch pod client -p '{"metadata":{"finalizers":["a.example/b"]}}'; kubectl delete pod client`,
     "A finalizer can prevent that",
-    { phase: "waiting" },
+    { phase: "waiting", facts: "hidden" },
   ],
   [
     `kubectl patch deploy web -p '{"spec":{"strategy":{}}}'`,
@@ -606,4 +606,41 @@ test("accepts the deletion of a copy in another namespace, and of what is in a n
   const goal = { id: "a", condition: "!exists('Namespace', 'shop')" }
   expect(coach(line, { lesson: { conditions } })?.fixes).toMatchObject([{ type: "undo" }])
   expect(coach(line, { lesson: { conditions, goal } })).toBeUndefined()
+})
+
+const strictBudget = "kubectl create pdb all --selector=run=client --min-available=1; sleep 5"
+const nodeOfClient = () => base.fork().command("kubectl get pod client -o jsonpath={.spec.nodeName}").output
+
+test.for<readonly [setUp: string, line: () => string, cause: string]>([
+  [
+    strictBudget,
+    () => `kubectl drain ${nodeOfClient()} --force --ignore-daemonsets`,
+    "PodDisruptionBudget all allows no",
+  ],
+  [
+    `kubectl patch pod client -p '{"metadata":{"finalizers":["a.example/b"]}}'`,
+    () => "kubectl delete pod client",
+    "until the finalizer a.example/b is removed",
+  ],
+  [
+    "kubectl create deployment typo --image=nginx:1.99; sleep 10",
+    () => "kubectl rollout status deployment typo",
+    "The registry has no image nginx:1.99",
+  ],
+  [
+    "kubectl run typo --image=nginx:1.99; sleep 10",
+    () => "kubectl wait --for=condition=Ready pod -l run=typo",
+    "The registry has no image nginx:1.99",
+  ],
+])("after %s, a command that is blocked names the cause, and offers no Speed up", ([setUp, line, cause]) => {
+  const cluster = base.fork()
+  expect(cluster.command(setUp).problem).toBe("")
+  const blocked = coach(line(), { cluster, phase: "waiting" })
+  expect(blocked?.text).toContain(cause)
+  expect(blocked?.fixes.map(({ type }) => type)).toEqual(["why", "interrupt"])
+})
+
+test("a rollout that is only slow offers Speed up", () => {
+  const line = "kubectl create deployment fresh --image=postgres:17 && kubectl rollout status deployment/fresh"
+  expect(coach(line, { phase: "waiting" })?.fixes).toContainEqual({ type: "speed-up" })
 })

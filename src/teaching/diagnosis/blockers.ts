@@ -25,8 +25,8 @@ export function contextOf(snapshot: ClusterSnapshot): DiagnosisContext {
   let cycles = 0
   const ctx: DiagnosisContext = {
     ...snapshot,
-    list(plural, namespace = "") {
-      const key = `${plural}/${namespace}`
+    list(plural, namespace) {
+      const key = `${plural}/${namespace ?? ""}`
       const objects = lists.get(key) ?? snapshot.list(plural, namespace)
       lists.set(key, objects)
       return objects

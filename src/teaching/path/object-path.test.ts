@@ -5,10 +5,8 @@ import { evidenceText, keyText } from "../../dev/testing/path-evidence.ts"
 import { boot } from "../../world/cluster/headless-cluster.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
 import { auditedRequests } from "../diagnosis/facts/audit.ts"
-import { contextOf } from "../diagnosis/blockers.ts"
 import { clusterSnapshot } from "../diagnosis/facts/snapshot.ts"
 import { apiTrack } from "./api/api-track.ts"
-import { autoscalerTrack } from "./autoscaler-track.ts"
 import { focusOf, leadingTrack, type Track } from "./contract.ts"
 import { objectPath } from "./object-path.ts"
 
@@ -587,7 +585,7 @@ test.each([
     ],
   ],
 ])("HorizontalPodAutoscaler %s @medium", (name, expected) => {
-  const [track] = autoscalerTrack(`horizontalpodautoscalers/default/${name}`, contextOf(snapshotNow()))
+  const [track] = objectPath(`horizontalpodautoscalers/default/${name}`, snapshotNow())?.tracks ?? []
   expect(summaryOf(track)).toEqual(expected)
 })
 

@@ -100,7 +100,7 @@ export class ObjectTracker {
     return this.#all
   }
 
-  /** Increases whenever {@link all}, {@link probeKillsOf} or {@link missingProgramOf} changes. */
+  /** Increases whenever {@link all} changes, or an Event reports a failing probe. */
   get version(): number {
     return this.#version
   }

@@ -1,10 +1,10 @@
 // A Pod's namespaces and cgroup limits, from its object. The node's own view is in machine/containers/host/processes.ts.
 import type { Container, Pod } from "../../core/api/kinds/core/pod/types.ts"
-import { quotaOf, quotaPeriod } from "../../machine/containers/resources/quota.ts"
 import { appliedResources } from "../../kubernetes/kubelet/kuberuntime/container-resources.ts"
 import { sandboxOptionsOf } from "../../kubernetes/kubelet/kuberuntime/security-context.ts"
+import { quotaOf, quotaPeriod } from "../../machine/containers/resources/quota.ts"
+import { statusOf } from "../../teaching/diagnosis/facts/pod-case.ts"
 import type { ProcessDetail } from "../protocol/diagram.ts"
-import { statusOf } from "./graph/kinds/pod.ts"
 
 type Owner = keyof ProcessDetail["namespaces"]
 
@@ -18,7 +18,7 @@ export function viewPodProcesses(pod: Pod): readonly ProcessDetail[] {
     return { own: of("own"), pod: of("pod"), target: of("target"), node: of("node") }
   }
   const running = [...initContainers, ...containers, ...ephemeralContainers]
-    .filter((container) => statusOf(pod, container)?.state?.running)
+    .filter((container) => statusOf({ pod, container })?.state?.running)
     .map((container): ProcessDetail => {
       const privileged = container.securityContext?.privileged === true
       const pid = shareProcessNamespace ? "pod" : "targetContainerName" in container ? "target" : "own"

@@ -14,6 +14,8 @@ import { refusalEvidence } from "../../diagnosis/rules/access/refusal-evidence.t
 const contextWith = (objects: Record<string, JsonObject>, machines: readonly object[] = []) =>
   ({
     machines,
+    refusal: () => undefined,
+    blockersOf: () => [],
     object: (key: string) => objects[key],
     list: (plural: string) =>
       Object.entries(objects).flatMap(([key, each]) => (key.startsWith(`${plural}/`) ? [each] : [])),

@@ -2,7 +2,6 @@ import { describe, expect, test } from "vitest"
 import { base64 } from "../../../core/base/base64.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
-import { reason } from "../../diagnosis/cause.ts"
 import { changesIn } from "./changes.ts"
 import { argumentChanges, missingFlags, redirectChanges, stepsOf } from "./commands.ts"
 import type { Comparison } from "./comparison.ts"
@@ -170,11 +169,4 @@ describe("a place", () => {
       place: "`spec.a`",
     })
   })
-})
-
-test("a review blames its place, a diagnosis only observes it, and a symptom has none", () => {
-  const claims = (say: string) => claimsOf(reason(say, { port: 80, path: "a.yaml" }, ""))
-  expect(claims("review/not-applied")).toEqual([{ type: "blame", command: "kubectl apply", file: "a.yaml" }])
-  expect(claims("cause/probe-port")).toEqual([{ type: "observation", field: "httpGet.port", value: "80" }])
-  expect(claims("not/ended")).toEqual([])
 })

@@ -20,14 +20,15 @@ import type { Run } from "./run.ts"
 interface Stop {
   readonly path?: string
   readonly value?: Words
-  readonly cause?: string
+  readonly cause?: Partial<Gate["cause"]>
   readonly of?: JsonObject
 }
 
-const stop = (name: GateName, { path = "", value = "x", cause = "", of = pod() }: Stop = {}): Gate => ({
+const stop = (name: GateName, { path = "", value = "x", cause = {}, of = pod() }: Stop = {}): Gate => ({
   name,
   state: "stopped",
-  sentences: [{ say: cause, about: {} }],
+  sentences: ["Why."],
+  cause: { subject: "services/default/web", ...cause },
   evidence: {
     cards: [
       { kind: "Pod", name: "web" },
@@ -50,7 +51,7 @@ test.each<[Gate, readonly Assumption[], Assumption | boolean]>([
   [stop("environment"), [otherInput], false],
   [stop("created"), [], false],
   [stop("created", { value: "failed calling webhook" }), [], true],
-  [stop("created", { cause: "not/suspended" }), [], true],
+  [stop("created", { cause: { certainty: "doubtful" } }), [], true],
   [{ ...stop("admission"), evidence: undefined }, [], true],
   [stop("scheduled", { path: "spec.accessModes" }), [], false],
   [stop("scheduled", { path: "spec.nodeSelector" }), [], true],
@@ -62,11 +63,11 @@ test.each<[Gate, readonly Assumption[], Assumption | boolean]>([
   [stop("image", { value: "Not An Image" }), [], false],
   [stop("image", { value: "nginx:1.99" }), [], true],
   [stop("port"), [], false],
-  [stop("port", { cause: "not/port-name" }), [port], false],
+  [stop("port", { cause: { certainty: "certain" } }), [port], false],
   [stop("port"), [otherInput, port], port],
   [stop("port", { value: words("none") }), [], true],
   [stop("running"), [port], false],
-  [stop("running", { cause: "cause/unsplit-command" }), [otherInput], false],
+  [stop("running", { cause: { certainty: "certain" } }), [otherInput], false],
   [stop("running"), [exit, otherInput], otherInput],
   [stop("running"), [exit], true],
   [stop("running", { value: "wget: bad address 'db'" }), [], true],
@@ -95,8 +96,8 @@ describe("a finding", () => {
     )
 
   test("quotes the log of a crash, and names the assumption that it may follow from", () => {
-    const crash = stop("running", { path: "spec", cause: "not/ended" })
-    const sentences = [{ say: "not/ended" }, { say: "path/log-says", about: { line: "x" } }, { say: "path/assumed" }]
+    const crash = stop("running", { path: "spec", cause: { logsCommand: "kubectl logs web" } })
+    const sentences = ["Why.", { say: "path/log-says", about: { line: "x" } }, { say: "path/assumed" }]
     expect(found(crash, [otherInput])).toMatchObject([
       { line: 7, isCertain: false, track: { gates: [{ isSuspect: true, sentences }] } },
     ])
@@ -104,15 +105,17 @@ describe("a finding", () => {
 
   test("is certain once the reader has stated what it depends on", () => {
     expect(found(stop("running"), [exit], { a: 1 })).toMatchObject([{ isCertain: true }])
-    expect(found(stop("created", { cause: "not/paused" }), [exit], { a: 1 })).toMatchObject([{ isCertain: false }])
+    expect(found(stop("created", { cause: { certainty: "doubtful" } }), [exit], { a: 1 })).toMatchObject([
+      { isCertain: false },
+    ])
   })
 
   test("is not made of a wait, or of a Service whose Pods have their own reason", () => {
-    const ofPods = { ...stop("pods"), sentences: [words("no-ready-pod"), "Why."] }
+    const ofPods = stop("pods", { cause: { subject: "pods/default/web" } })
     for (const gate of [
       { ...stop("init"), state: "waiting" } as const,
       ofPods,
-      stop("pods", { cause: "not/all-ended" }),
+      stop("pods", { cause: { certainty: "harmless" } }),
     ])
       expect(found(gate)).toEqual([])
   })

@@ -4,9 +4,7 @@ import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
-import type { RuntimeFacts } from "../../../teaching/diagnosis/facts/runtime-facts.ts"
 import type { GraphObject, HeldImage } from "../../protocol/diagram.ts"
-import type { Reference } from "./contract.ts"
 import { selectorOf, versionOf, withBuilds, withMovedTags } from "./desired-state.ts"
 import { fieldsText } from "./fields-text.ts"
 import { horizontalPodAutoscaler } from "./kinds/horizontal-pod-autoscaler.ts"
@@ -45,27 +43,13 @@ describe("an autoscaler", () => {
   })
 
   test.each([
-    [2, '{status: "True", reason: ScaleDownStabilized}', { say: "holdsScaleDown" }, undefined],
-    [1, '{status: "True", reason: ScaleDownStabilized}', undefined, undefined],
-    [5, '{status: "True", reason: TooManyReplicas}', { say: "atMaximum" }, undefined],
-    [5, '{status: "False", reason: TooManyReplicas}', undefined, undefined],
-    [
-      5,
-      '{type: ScalingActive, status: "False", message: off}, {status: "True", reason: TooManyReplicas}',
-      undefined,
-      "off",
-    ],
-    [
-      1,
-      '{type: ScalingActive, status: "False", message: "unable to compute: a: no request of Pod b"}',
-      undefined,
-      { say: "noMetrics", about: { cause: "no request" } },
-    ],
-  ])("that wants %i replicas says what holds it back: %s", (replicas, conditions, detail, problem) => {
-    expect(cardOf(`status: {desiredReplicas: ${replicas}, conditions: [${conditions}]}`)).toMatchObject({
-      detail,
-      problem,
-    })
+    [2, '{status: "True", reason: ScaleDownStabilized}', { say: "holdsScaleDown" }],
+    [1, '{status: "True", reason: ScaleDownStabilized}', undefined],
+    [5, '{status: "True", reason: TooManyReplicas}', { say: "atMaximum" }],
+    [5, '{status: "False", reason: TooManyReplicas}', undefined],
+    [5, '{type: ScalingActive, status: "False", message: off}, {status: "True", reason: TooManyReplicas}', undefined],
+  ])("that wants %i replicas says what holds it back: %s", (replicas, conditions, detail) => {
+    expect(cardOf(`status: {desiredReplicas: ${replicas}, conditions: [${conditions}]}`)?.detail).toEqual(detail)
   })
 })
 
@@ -118,21 +102,6 @@ test.each([
   [`affinity: {nodeAffinity: {${required}: {nodeSelectorTerms: [${inZone}, ${inZone}]}}}`, undefined],
 ])("a Pod states the first rule that the scheduler must obey: %#", (spec, fact) => {
   expect(placementRule(object(`spec: {${spec}}`) as Pod)).toEqual(fact)
-})
-
-test.each([
-  ["ports: [{targetPort: 81}]", [80, 443], { say: "closedPort", about: { target: 81, listening: "80, 443" } }],
-  ["ports: [{targetPort: http}]", [80], { say: "undeclaredPort", about: { name: "http" } }],
-  ["ports: [{targetPort: 81}, {targetPort: 80}]", [80], undefined],
-  ["ports: [{targetPort: 81}]", [], undefined],
-  ["ports: [{targetPort: 81}], clusterIP: None", [80], undefined],
-])("a Service with %s, whose Pod listens on %j", (spec, listening, problem) => {
-  const index = indexWith({ service: object(`spec: {${spec}}`) }, [object("spec: {containers: []}")])
-  const runtime = { listeningPorts: () => listening } as unknown as RuntimeFacts
-  const problemIf = (inactive: boolean) =>
-    withClosedPort({ key: "service" } as GraphObject, [{ key: "pods/shop/web", inactive } as Reference], index, runtime)
-      .problem
-  expect([problemIf(false), problemIf(true)]).toEqual([problem, undefined])
 })
 
 describe("a Pod's version", () => {

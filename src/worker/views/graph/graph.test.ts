@@ -4,8 +4,9 @@ import type { JsonObject } from "../../../core/base/json.ts"
 import { ObjectTracker } from "../object-changes.ts"
 import { lastRestartOf } from "../probes.ts"
 import { describeObject } from "./graph.ts"
-import { containerProblem, creationFault, schedulingFault } from "./faults.ts"
 import { ObjectIndex } from "./object-index.ts"
+
+import { problemOnCard } from "../../../dev/testing/card-problem.ts"
 
 function entry(kind: string, name: string, fields: JsonObject, metadata: JsonObject = {}): [string, JsonObject] {
   const apiVersion = kind === "Service" || kind === "Pod" ? "v1" : "apps/v1"
@@ -65,14 +66,14 @@ test.each<[string | undefined, readonly JsonObject[]]>([
 })
 
 test.each([
-  ["AddressNotAssigned", "starting", undefined],
-  ["NoResources", "notReady", "why"],
-])("a Gateway that is not programmed because of %s looks %s", (reason, look, problem) => {
+  ["AddressNotAssigned", "starting"],
+  ["NoResources", "notReady"],
+])("a Gateway that is not programmed because of %s looks %s", (reason, look) => {
   const key = "gateways.gateway.networking.k8s.io/default/public"
   const status = { conditions: [{ type: "Programmed", status: "False", reason, message: "why" }] }
   const [, gateway] = entry("Gateway", "public", { apiVersion: "gateway.networking.k8s.io/v1", status })
   const card = describeObject(key, new ObjectTracker(0), new ObjectIndex(new Map([[key, gateway]])))?.object
-  expect([card?.look, card?.status, card?.problem]).toEqual([look, { say: "noAddress" }, problem])
+  expect([card?.look, card?.status]).toEqual([look, { say: "noAddress" }])
 })
 
 test.each<[string, JsonObject, string]>([
@@ -106,50 +107,11 @@ test("a failed Pod of an old ReplicaSet does not keep a Deployment rolling out",
   expect(withOldPod("Failed")).toBeUndefined()
 })
 
-const unpack = 'rpc error: code = NotFound desc = failed to pull and unpack image "docker.io/library/nginx:x": '
-const resolve = `${unpack}failed to resolve reference "docker.io/library/nginx:x": `
-
-test.each([
-  [`${resolve}docker.io/library/nginx:x: not found`, "imageNotFound"],
-  [`Back-off pulling image "nginx:x": ErrImagePull: ${resolve}pull access denied`, "pullDenied"],
-  [`${resolve}failed to do request: dial tcp 10.0.8.20:443: i/o timeout`, "registryUnreachable"],
-  [`${unpack}no match for platform in manifest: not found`, "pullFailed"],
-])("a card reduces the pull error %s to its cause", (message, say) => {
-  const container = { name: "web", image: "nginx:x" }
-  const status = {
-    ...container,
-    imageID: "",
-    ready: false,
-    restartCount: 0,
-    state: { waiting: { reason: "ErrImagePull", message } },
-  }
-  expect(containerProblem(container, status)).toEqual({ say, about: { image: "nginx:x" } })
-})
-
-test("a card starts with the reason that ruled out most nodes", () => {
-  const message =
-    "0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 Insufficient cpu. preemption: 0/4 nodes are available."
-  expect(schedulingFault(message)).toEqual({
-    say: "noNodeFits",
-    about: { reasons: "3 Insufficient cpu, 1 untolerated taint" },
-  })
-})
-
-test.each([
-  ["exceeded quota: team, requested: pods=1, used: pods=2, limited: pods=2", "exceeded quota"],
-  ['error looking up service account default/app: serviceaccount "app" not found', 'serviceaccount "app" not found'],
-])("a card reduces the refusal %s to its cause", (refusal, cause) => {
-  expect(creationFault(`pods "web-x2k4q" is forbidden: ${refusal}`)).toEqual({
-    say: "cannotCreatePods",
-    about: { cause },
-  })
-})
-
-test("a RoleBinding connects its ServiceAccounts to its role, and reports a missing role", () => {
+test("a RoleBinding connects its ServiceAccounts to its role", () => {
   const fields = { roleRef: { kind: "Role", name: "reader" }, subjects: [{ kind: "ServiceAccount", name: "robot" }] }
   const binding = entry("RoleBinding", "read", { ...fields, apiVersion: "rbac.authorization.k8s.io/v1" })
   expect(describeObject(binding[0], new ObjectTracker(0), new ObjectIndex(new Map([binding])))).toMatchObject({
-    object: { role: "binding", problem: { say: "notFound", about: { kind: "Role", name: "reader" } } },
+    object: { role: "binding" },
     references: [
       { key: "serviceaccounts/default/robot", type: "subject", reversed: true },
       { key: "roles/default/reader", type: "grants" },
@@ -194,7 +156,7 @@ test.each([
   [{ number: 80 }, undefined],
   [{ name: "http" }, undefined],
   [{ number: 8080 }, undefined],
-  [{ number: 81 }, { say: "noSuchPort", about: { service: "web", port: 81 } }],
+  [{ number: 81 }, "Service web has no port 81"],
 ])("an Ingress that asks for the port %j has the problem %j", (port, problem) => {
   const [, object] = entry("Ingress", "shop", {
     spec: { ingressClassName: "nginx", defaultBackend: { service: { name: "web", port } } },
@@ -202,7 +164,7 @@ test.each([
   const service = entry("Service", "web", { spec: { ports: [{ name: "http", port: 80, targetPort: 8080 }] } })
   const key = "ingresses/default/shop"
   const described = describeObject(key, new ObjectTracker(0), new ObjectIndex(new Map([[key, object], service])))
-  expect(described?.object.problem).toEqual(problem)
+  expect(problemOnCard([[key, object], service])).toEqual(problem)
   expect(described?.references).toMatchObject([{ key: service[0], inactive: problem !== undefined }])
 })
 
@@ -223,5 +185,5 @@ test.each([
 ])("the last restart of a container that ended with %s and has %i restarts", (reason, restartCount, expected) => {
   const status = { name: "app", restartCount, lastState: { terminated: { reason, exitCode: 137 } } }
   const pod = { status: { containerStatuses: [status] } } as unknown as Pod
-  expect(lastRestartOf(pod, { name: "app" }, { kills: [], workers: [] })).toEqual(expected)
+  expect(lastRestartOf({ pod, container: { name: "app" }, ctx: {} as never })).toEqual(expected)
 })

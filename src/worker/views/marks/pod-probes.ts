@@ -1,9 +1,9 @@
 // The latest results of a Pod's probes. Its status changes only once a probe has reached its threshold.
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { probeWorkersOf, type ProbeWorker } from "../../../kubernetes/kubelet/prober/observe.ts"
+import { statusOf } from "../../../teaching/diagnosis/facts/pod-case.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import type { MarkScope, ProbeMark } from "../../protocol/marks.ts"
-import { statusOf } from "../graph/kinds/pod.ts"
 import { lastResult } from "../probes.ts"
 import { kubeletUidOf, type Machine } from "./machines.ts"
 import { hasBeenReady, lastingContainers } from "./pod-progress.ts"
@@ -53,7 +53,7 @@ function resultOf(
   const probe = container[`${kind}Probe`]
   if (!probe || (kind === "startup" && worker.result === "success")) return undefined
   // Of a stopped container, only the probe that stopped it still has a result.
-  const hasResult = onHold || statusOf(pod, container)?.state?.running !== undefined
+  const hasResult = onHold || statusOf({ pod, container })?.state?.running !== undefined
   const { passing, streak } = hasResult ? lastResult(worker, probe) : { passing: undefined, streak: undefined }
   if (!streak) return scope === "all" ? { state: passing ? "passing" : "notRun" } : undefined
   if (passing) return { state: "passing", streak }

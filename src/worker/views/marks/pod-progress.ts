@@ -2,9 +2,9 @@
 import { isSidecar, type Container, type Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { workerActivityOf, type WorkerActivity } from "../../../kubernetes/kubelet/pod-workers/observe.ts"
+import { statusOf } from "../../../teaching/diagnosis/facts/pod-case.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import type { PodProgress, Starting, StartStage, Stopping } from "../../protocol/marks.ts"
-import { statusOf } from "../graph/kinds/pod.ts"
 import { modelTime } from "../pod-view.ts"
 import { kubeletUidOf, runtimePodOf, type Machine } from "./machines.ts"
 
@@ -46,17 +46,19 @@ const activityOf = ({ host, kubelet }: Machine, pod: Pod): WorkerActivity | unde
 /** A Pod that became unready after this container started has been ready, so it is failing and not starting. */
 export function hasBeenReady(pod: Pod, container: Container): boolean {
   const unreadySince = pod.status.conditions?.find(({ type }) => type === "ContainersReady")?.lastTransitionTime ?? ""
-  return unreadySince > (statusOf(pod, container)?.state?.running?.startedAt ?? "")
+  return unreadySince > (statusOf({ pod, container })?.state?.running?.startedAt ?? "")
 }
 
 type Reached = Pick<Starting, "stage" | "container">
 
 /** The stages in which a container runs, which the Pod's status shows. */
 function reportedStage(pod: Pod): Reached | undefined {
-  const init = pod.spec.initContainers?.find((each) => !isSidecar(each) && statusOf(pod, each)?.state?.running)
+  const init = pod.spec.initContainers?.find(
+    (each) => !isSidecar(each) && statusOf({ pod, container: each })?.state?.running,
+  )
   if (init) return { stage: "init", container: init.name }
   for (const container of lastingContainers(pod)) {
-    const { state, started, ready } = statusOf(pod, container) ?? {}
+    const { state, started, ready } = statusOf({ pod, container }) ?? {}
     if (!state?.running || ready || hasBeenReady(pod, container)) continue
     if (container.startupProbe && !started) return { stage: "startupProbe" }
     if (container.readinessProbe) return { stage: "readinessProbe" }
@@ -66,7 +68,8 @@ function reportedStage(pod: Pod): Reached | undefined {
 
 function creationStage(pod: Pod, machine: Machine | undefined): Reached | undefined {
   const isCreating =
-    pod.status.phase === "Pending" || pod.spec.containers.some((each) => statusOf(pod, each)?.state?.waiting)
+    pod.status.phase === "Pending" ||
+    pod.spec.containers.some((each) => statusOf({ pod, container: each })?.state?.waiting)
   if (!isCreating || !machine) return undefined
   const activity = activityOf(machine, pod)
   if (!activity) return { stage: "kubelet" }

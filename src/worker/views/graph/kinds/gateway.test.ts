@@ -16,28 +16,21 @@ const routeWith = (spec: string, status = attached) =>
 const toWeb = (path: string) => `{matches: [{path: {value: ${path}}}], backendRefs: [{name: web}]}`
 
 test.each([
-  ["", "starting", { say: "noController" }, undefined],
-  [
-    'conditions: [{type: Programmed, status: "False", reason: AddressNotAssigned}]',
-    "starting",
-    { say: "noAddress" },
-    undefined,
-  ],
+  ["", "starting", { say: "noController" }],
+  ['conditions: [{type: Programmed, status: "False", reason: AddressNotAssigned}]', "starting", { say: "noAddress" }],
   [
     'addresses: [{value: a}], conditions: [{type: Programmed, status: "True"}], listeners: [{conditions: [{type: Conflicted, status: "False"}]}]',
     "ready",
     "a",
-    undefined,
   ],
   [
     'addresses: [{value: a}], listeners: [{conditions: [{type: ResolvedRefs, status: "False", message: oops}]}]',
     "notReady",
     "a",
-    "oops",
   ],
-])("a Gateway with the status %j", (fields, look, status, problem) => {
+])("a Gateway with the status %j", (fields, look, status) => {
   const object = yamlObject(`spec: {listeners: [{protocol: HTTP, port: 80}]}, status: {${fields}}`)
-  expect(gateway.describe(object as never, index, {} as never)).toEqual({ look, status, problem, detail: "HTTP :80" })
+  expect(gateway.describe(object as never, index, {} as never)).toEqual({ look, status, detail: "HTTP :80" })
 })
 
 test.each([
