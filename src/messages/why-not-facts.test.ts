@@ -16,6 +16,7 @@ const healthy: RuntimeFacts = {
   nameServer: () => undefined,
   log: () => [],
   demoServer: () => undefined,
+  probeWorkers: () => [],
   degradations: () => [],
   policyDrop: () => undefined,
   recentDrops: [],

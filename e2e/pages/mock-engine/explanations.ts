@@ -12,13 +12,23 @@ const sentence = (
   subject: string,
   rest: Partial<Sentence> = {},
 ): Sentence => ({ ...defaults, at: seconds(at), event, say, about, subject, read: [], ...rest })
+/** The engine sends the text of a cause with it. */
+const templates: Readonly<Record<string, string>> = {
+  "not/fits-nowhere": "The scheduler found no node for {{name}}: {{message}}",
+  "not/node-refuses": "{{node}}: {{reason}} ({{plugin}})",
+  "not/pod": "{{name}} is not ready.",
+  "not/kubelet-silent": "The status of {{name}} is stale: the kubelet on {{node}} is not reporting.",
+  "not/node-silent": "The kubelet on {{name}} has not renewed its Lease since {{renewed}}.",
+  "not/machine": "The machine {{host}} is off. The control plane sees only missed heartbeats.",
+  "not/probe": "Container {{container}} is running, but its {{probe}} probe has failed {{count}} times: {{message}}",
+}
 const reason = (
   say: string,
   about: Reason["about"],
   subject: string,
   since?: Micros,
   reasons: readonly Reason[] = [],
-): Reason => ({ say, about, subject, tone: "warning", interesting: false, since, reasons })
+): Reason => ({ say, about, subject, template: templates[say], since, reasons })
 
 const set = "replicasets/default/web-5d7f8c9b4f"
 const ready = "pods/default/web-5d7f8c9b4f-x2k4q"

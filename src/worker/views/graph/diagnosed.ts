@@ -3,6 +3,8 @@ import type { DiagnosisContext } from "../../../teaching/diagnosis/rule.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import { lastRestartOfPod } from "../probes.ts"
 
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+
 /** A card with the words of its object's cause, if it has one. */
 export function diagnosed(card: GraphObject, ctx: DiagnosisContext): GraphObject {
   const cause = causeOnCard(card.key, ctx.blockersOf(card.key))

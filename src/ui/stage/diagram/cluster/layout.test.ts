@@ -291,7 +291,7 @@ describe("the row of Services", () => {
   })
 
   test("leaves a pending address to the load balancer's card", () => {
-    const pending = [serviceOf("web", { problem: { say: "externalIpPending" } })]
+    const pending = [serviceOf("web", { problem: { say: "externalIpPending", about: {} } })]
     expect([...rowOf(pending), ...rowOf(pending, "spacious", { ...noFlow, entrances: [balancer] })]).toEqual([
       "Service web <ready> | <warning> External IP pending",
       "Service web <ready>",
@@ -533,7 +533,8 @@ describe("the lines between objects", () => {
 
 describe("a node's meters", () => {
   const running = { ...first, requested: { cpu: 0.5, memory: 0 } }
-  const waiting = (cpu: number) => podOf("big", "", { requested: { cpu, memory: 0 }, problem: { say: "noNodeFits" } })
+  const waiting = (cpu: number) =>
+    podOf("big", "", { requested: { cpu, memory: 0 }, problem: { say: "noNodeFits", about: {} } })
   function cardOf(pods: GraphObject[], requested: number, detail?: LevelName, width = 400) {
     const allocation = { "node-1": { cpu: { requested, allocatable: 2 }, memory: { requested: 1, allocatable: 8 } } }
     const [sheet, facts] = [sheetOf({}, detail), factsOf(graphOf(pods, { allocation }))]
