@@ -137,7 +137,7 @@ describe("a refused eviction", () => {
     [500, [budget("a", "web")], []],
   ])("with code %i shows the budgets that still refuse it: %#", (code, budgets, expected) => {
     const ctx = contextWith({
-      "pods/shop/web": objectWith("Pod", { labels: { app: "web" } }),
+      "pods/shop/web": objectWith("Pod", { labels: { app: "web" } }, { spec: {}, status: {} }),
       ...Object.fromEntries(budgets.map((each, i) => [`poddisruptionbudgets/${i}`, each])),
     })
     const { evidence, sentences } = budgetGate({ namespace: "shop", name: "web", code } as AuditEntry, ctx)

@@ -3,7 +3,8 @@ import { openCatalogue } from "../../../messages/catalogue.ts"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { reason } from "../../../teaching/diagnosis/cause.ts"
 import type { GoalReport } from "../../../worker/protocol/scenario.ts"
-import { blame } from "../../../world/scenarios/findings/claim.ts"
+import { commandFailed, notApplied } from "../../../teaching/why/review/unused-work.ts"
+import { blame, observation } from "../../../world/scenarios/findings/claim.ts"
 import { chooseMessage, type Message } from "./choose-message.ts"
 import { goalMessages } from "./goal-messages.ts"
 import { plainError } from "./plain-error.ts"
@@ -11,7 +12,7 @@ import { plainError } from "./plain-error.ts"
 openCatalogue()
 
 const unused = reason("review/unused", { kind: "Secret", name: "a" }, "")
-const unapplied = reason("review/not-applied", { path: "a.yaml" }, "")
+const unapplied = notApplied({ path: "a.yaml" }, "")
 const json = String.raw`{\"f:image\":{},\"f:name\":{}}`
 
 const choose = (why: string, report: Partial<GoalReport>, ...others: Message[]) =>
@@ -37,7 +38,7 @@ const comparison = {
   correction: [reason("solution/spelling", { value: "`nginx`" }, "")],
 }
 const place = "The mistake is in `image`."
-const noImage = reason("cause/no-such-image", { image: "ngnix" }, "")
+const noImage = { ...reason("cause/no-such-image", {}, ""), claim: observation({ field: "image", value: "ngnix" }) }
 
 test.each([
   ["follows the author's reason", choose("Why.", { comparison }), "advice", "comparison"],
@@ -67,7 +68,7 @@ test("the other messages are details, unless they are about an older text", () =
 })
 
 test("raw output is never the message", () => {
-  const causes = [reason("review/failed", { error: json }, "")]
+  const causes = [commandFailed({ error: json }, "")]
   expect(choose("Do.", { causes })?.shown).toMatchObject({
     text: "Your last change failed. Its error is under Details.",
     output: json,
@@ -108,6 +109,6 @@ test("a proved place that the author's sentence already has is a detail", () => 
 })
 
 test("an exit code comes with the command that tells more", () => {
-  const ended = reason("not/ended", { container: "c", name: "a", code: 1, reason: "Error", restarts: 1 }, "pods/shop/a")
+  const ended = reason("not/ended", {}, "pods/shop/a", { logsCommand: "kubectl logs a -n shop" })
   expect(choose("", { causes: [ended] })?.shown.text).toContain("`kubectl logs a -n shop`")
 })

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest"
 import { openCatalogue } from "../../../../messages/catalogue.ts"
 import { translateMessage as t } from "../../../../messages/format.ts"
+import { externalIpPendingCard } from "../../../../teaching/diagnosis/rules/network/load-balancer.ts"
 import type { GraphObject, ObjectGraph, Slot } from "../../../../worker/protocol/diagram.ts"
 import type { Entrance } from "../../../../worker/protocol/visits.ts"
 import type { Direction } from "../../../../world/scenarios/direction.ts"
@@ -291,7 +292,7 @@ describe("the row of Services", () => {
   })
 
   test("leaves a pending address to the load balancer's card", () => {
-    const pending = [serviceOf("web", { problem: { say: "externalIpPending", about: {} } })]
+    const pending = [serviceOf("web", { problem: externalIpPendingCard({}) })]
     expect([...rowOf(pending), ...rowOf(pending, "spacious", { ...noFlow, entrances: [balancer] })]).toEqual([
       "Service web <ready> | <warning> External IP pending",
       "Service web <ready>",
