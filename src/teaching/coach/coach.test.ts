@@ -632,7 +632,7 @@ test.for<readonly [setUp: string, line: () => string, cause: string]>([
     () => "kubectl wait --for=condition=Ready pod -l run=typo",
     "The registry has no image nginx:1.99",
   ],
-])("after %s, a command that is blocked names the cause, and offers no Speed up", ([setUp, line, cause]) => {
+])("after %s, a command that is blocked names the cause, and offers no Speed up @medium", ([setUp, line, cause]) => {
   const cluster = base.fork()
   expect(cluster.command(setUp).problem).toBe("")
   const blocked = coach(line(), { cluster, phase: "waiting" })
@@ -640,7 +640,7 @@ test.for<readonly [setUp: string, line: () => string, cause: string]>([
   expect(blocked?.fixes.map(({ type }) => type)).toEqual(["why", "interrupt"])
 })
 
-test("a rollout that is only slow offers Speed up", () => {
+test("a rollout that is only slow offers Speed up @medium", () => {
   const line = "kubectl create deployment fresh --image=postgres:17 && kubectl rollout status deployment/fresh"
   expect(coach(line, { phase: "waiting" })?.fixes).toContainEqual({ type: "speed-up" })
 })

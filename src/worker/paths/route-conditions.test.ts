@@ -51,18 +51,21 @@ test.each([
   ["/b", "rules[1].matches[0].method", "needs the method POST"],
   ["/c?beta=off", "rules[2].matches[0].queryParams[0]", "needs the query parameter beta=on"],
   ["/d -H 'x-api-key: hunter2'", "rules[3].matches[0].headers[0]", "header x-api-key: another value  ≠"],
-])("the request %s stops at the condition that it does not meet", (request, field, text) => {
+])("the request %s stops at the condition that it does not meet @medium", (request, field, text) => {
   const path = pathOf(request)
   expect(outcomeOf(path)).toBe(`stopped at route: HTTPRoute web, spec.${field}`)
   expect(path && pathText(path)).toContain(text)
 })
 
-test.each(["/a -H 'version: two'", "/b -X POST", "/c?beta=on"])("the request %s passes its route", (request) => {
-  const [track] = pathOf(request)?.tracks ?? []
-  expect(track?.gates.find(({ name }) => name === "route")?.state).toBe("passed")
-})
+test.each(["/a -H 'version: two'", "/b -X POST", "/c?beta=on"])(
+  "the request %s passes its route @medium",
+  (request) => {
+    const [track] = pathOf(request)?.tracks ?? []
+    expect(track?.gates.find(({ name }) => name === "route")?.state).toBe("passed")
+  },
+)
 
-test("a Gateway's card has its listener's problem", () => {
+test("a Gateway's card has its listener's problem @medium", () => {
   const ctx = contextOf(cardSnapshot(cluster.kernel))
   const cardOf = (name: string) => {
     const key = `gateways.gateway.networking.k8s.io/default/${name}`

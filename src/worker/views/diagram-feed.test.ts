@@ -234,7 +234,8 @@ test("cards do not blame a corrected image for the old pull error @medium", asyn
   await run("sleep 8; kubectl run web --image=nginx:1.277", 30)
   expect(object("pods/default/web")?.problem).toMatchObject({ say: "imageNotFound" })
   await run("kubectl set image pod/web web=postgres:16", 1)
-  expect(object("pods/default/web")).toMatchObject({ status: expect.stringContaining("ImagePull"), problem: undefined })
+  expect(object("pods/default/web")).toMatchObject({ status: expect.stringContaining("ImagePull") })
+  expect(object("pods/default/web")?.problem).toBeUndefined()
   expect(diagram.pod?.containers[0]?.problem).toBeUndefined()
 })
 

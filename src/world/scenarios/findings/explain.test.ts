@@ -98,7 +98,7 @@ test("does not blame the Pods that a stuck rollout has not replaced", () => {
   expect(text).not.toContain("`image`")
 })
 
-test("says that a Service with a wrong selector has no endpoints, and lists no addresses", () => {
+test("says that a Service with a wrong selector has no endpoints, and lists no addresses @medium", () => {
   const condition = "web.pods.filter(p, p.ip in endpoints('web').addresses).size() >= 3"
   expect(feedback({ expect: condition }, "kubectl set selector service web app=wbe")).toMatch(
     /^Service `web` has no ready endpoints\. Its selector is `app=wbe`, and the labels of Pod `web-\S+` are `app=web`\.$/,
