@@ -1,11 +1,5 @@
 // The interface's strings as a course translates them: one flat list, with the plural forms of its language.
-// Loading the rules defines the texts of their causes.
-import "../teaching/diagnosis/leads.ts"
-import "../teaching/why/review/machine-files.ts"
-import "../teaching/why/review/review.ts"
-import "../teaching/why/review/rollback.ts"
-import "../teaching/why/review/unused-work.ts"
-import { definedTexts } from "../teaching/diagnosis/phrases.ts"
+import { causeTexts } from "../teaching/why/cause-texts.ts"
 import { builder } from "./builder.ts"
 import { en } from "./en.ts"
 import { figure } from "./figure.ts"
@@ -48,7 +42,7 @@ export function translatableMessages(pluralCategories: readonly string[]): Reado
       builder,
       board,
     }),
-    ...definedTexts(),
+    ...causeTexts(),
   ])
   return new Map(
     [...all].flatMap(([key, english]): readonly Entry[] => {

@@ -224,6 +224,6 @@ function distinct(known: readonly Reason[], more: readonly Reason[]): readonly R
     const { pod: _pod, time: _time, from: _from, restarts: _restarts, ...about } = each.about
     return JSON.stringify([each.say, isCause(each, logLine) ? about["container"] : about])
   }
-  const said = new Set(allReasons(known).map(identity))
-  return more.filter((each) => !said.has(identity(each)) && said.add(identity(each)))
+  const seen = new Set(allReasons(known).map(identity))
+  return more.filter((each) => !seen.has(identity(each)) && seen.add(identity(each)))
 }

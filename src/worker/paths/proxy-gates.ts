@@ -47,11 +47,11 @@ const conditionsIn = ({ match }: RouteRule, { request }: ProxyDecision): readonl
 const unmetIn = (rule: RouteRule, decision: ProxyDecision): readonly MatchCondition[] =>
   conditionsIn(rule, decision).filter(({ isMet }) => !isMet)
 
-function conditionRow({ type, name, wanted, sent, isMet }: MatchCondition): Row {
+function conditionRow({ type, name, required, sent, isMet }: MatchCondition): Row {
   const label = words("condition", { context: type, name })
   // A header that is not the one asked for may be a credential.
   const shown = type === "header" && /auth|cookie|token|key|secret/i.test(name) && sent ? words("another-value") : sent
-  return pair(fact(label, isMet ? wanted : shown), fact(label, wanted), isMet)
+  return pair(fact(label, isMet ? required : shown), fact(label, required), isMet)
 }
 
 function comparison(rule: RouteRule, others: readonly RouteRule[], decision: ProxyDecision): Evidence {
@@ -91,7 +91,7 @@ function unmatched(decision: ProxyDecision, rules: readonly RouteRule[], ctx: Di
     if (unserved) return { ...unserved, word: "404" }
     const [unmet] = unmetIn(matching, decision)
     if (!unmet) return stoppedEarlier("route", "404", then)
-    const about = { route: nameOf(matching.route), path: matching.path, name: unmet.name, value: unmet.wanted }
+    const about = { route: nameOf(matching.route), path: matching.path, name: unmet.name, value: unmet.required }
     const sentences = [words("rule-needs", { ...about, context: unmet.type })]
     return { ...stopped, sentences, evidence: comparison(matching, rules, decision) }
   }

@@ -41,6 +41,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
   const t = useText()
   const [checks, setChecks] = useState(0)
   const [stage, setStage] = useState<GoalReport["stage"]>()
+  const [hasMistake, setHasMistake] = useState(false)
   const goal = useWorld(({ scenarioRun }) => scenarioRun?.goals.find(({ name }) => name === check.goal))
   const running = useWorld(({ playing, skipping }) => playing || skipping)
   // A task that is one click needs no other button until that click.
@@ -70,6 +71,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
           checks={checks}
           isOutdated={isSlowMotion}
           onStage={setStage}
+          onMistake={setHasMistake}
         />
       )}
       {waits && (
@@ -96,7 +98,7 @@ export function GoalCheck({ lesson, step, check, values, waits, skipped, hints }
               </Button>
             )}
             <HintButton lesson={lesson} id={check.goal} hints={check.hints} opened={hints} />
-            {!failed && !isOneClick && <PaceButton />}
+            {!failed && !isOneClick && <PaceButton isBlocked={hasMistake} />}
           </TaskActions>
         </>
       )}

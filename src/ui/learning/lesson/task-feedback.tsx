@@ -34,6 +34,8 @@ interface Props {
   readonly isRequirement?: boolean
   /** Told how far the learner's latest change has got. */
   readonly onStage?: (stage: GoalReport["stage"] | undefined) => void
+  /** Told whether a copy of the cluster has shown that the change has a mistake, which waiting does not repair. */
+  readonly onMistake?: (isProved: boolean) => void
 }
 
 /** What is still missing in a task. It appears on request, and by itself once an attempt has settled. */
@@ -45,6 +47,7 @@ export function TaskFeedback({
   isOutdated = false,
   isRequirement = false,
   onStage,
+  onMistake,
 }: Props): ReactNode {
   const t = useText()
   const [hasSentInput, setHasSentInput] = useState(false)
@@ -63,6 +66,8 @@ export function TaskFeedback({
   const report = useGoalReport(question, state === "diagnosing")
   const stage = report?.stage
   useEffect(() => onStage?.(stage), [onStage, stage])
+  const isProved = report?.comparison?.mistake !== undefined && !report.comparison.isUntried
+  useEffect(() => onMistake?.(isProved), [onMistake, isProved])
   const path = useCheckPath(question, report)
 
   function messages(): readonly Message[] {

@@ -8,6 +8,8 @@ import { moveSelection } from "../../view-state/settings.ts"
 /** Set while the reader visits the moment of a cause, so that the explanation which led there stays as it is. */
 export const useCauseVisit = create(() => ({ isVisiting: false }))
 
+export const setVisiting = (isVisiting: boolean): void => useCauseVisit.setState({ isVisiting })
+
 /**
  * Selects the object or machine that a sentence of a "Why?" explanation is about in the diagram, keeping the
  * explanation open.
@@ -24,6 +26,6 @@ export function selectSubject(subject: string): void {
 export function goToCause(at: Micros | undefined, subject: string): void {
   selectSubject(subject)
   if (at === undefined || isLive) return
-  useCauseVisit.setState({ isVisiting: true })
+  setVisiting(true)
   seek(at)
 }

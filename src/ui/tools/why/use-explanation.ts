@@ -4,7 +4,7 @@ import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 
-import { useCauseVisit } from "./navigate.ts"
+import { setVisiting, useCauseVisit } from "./navigate.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
@@ -38,7 +38,7 @@ export function useExplanation(question: Question, stage: string): ExplanationSt
   }))
   useEffect(() => {
     let open = true
-    useCauseVisit.setState({ isVisiting: false })
+    setVisiting(false)
     const askedAt = world.getState().now
     const update = (state: ExplanationState["state"], explanation?: Explanation): void => {
       if (open) setAnswer({ state, explanation, askedAt })

@@ -61,7 +61,7 @@ export interface MatchCondition {
   readonly type: "method" | "header" | "query"
   /** "" for the method. */
   readonly name: string
-  readonly wanted: string
+  readonly required: string
   readonly sent: string | undefined
   readonly isMet: boolean
   /** Its path in the match. */
@@ -83,14 +83,14 @@ export function conditionsOf(
   const condition = (
     type: MatchCondition["type"],
     field: string,
-    wanted: ValueMatch,
+    required: ValueMatch,
     sent?: string,
   ): MatchCondition => ({
     type,
-    name: wanted.name,
-    wanted: wanted.value,
+    name: required.name,
+    required: required.value,
     sent,
-    isMet: matchesValue(wanted, sent),
+    isMet: matchesValue(required, sent),
     field,
   })
   return [

@@ -137,7 +137,7 @@ function gateOf(state: string, error: string): GateName {
   return badCredentials.test(error) ? "credentials" : "apiServer"
 }
 
-export function machineReason(ctx: ClusterSnapshot, host: string, state: string, error = ""): Reason {
+function machineReason(ctx: ClusterSnapshot, host: string, state: string, error = ""): Reason {
   const gate = gateOf(state, error)
   const symptom = machineFails({ host, context: state, ...(error && { error }) }, `hosts/${host}`, {
     gate,

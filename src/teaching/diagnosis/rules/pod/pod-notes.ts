@@ -13,7 +13,7 @@ import { logNotes } from "./logs.ts"
 import { probeKills } from "./probes.ts"
 import { serverNotes } from "./server-notes.ts"
 
-export const restarted = defineCause("note/restarted", {
+const restarted = defineCause("note/restarted", {
   text: {
     default:
       "Container {{container}} in {{pod}} recently exited with code {{code}} and was restarted. Restart count: {{restarts}}.",

@@ -59,9 +59,9 @@ export const roleBinding: GraphKind<Binding> = {
   kind: "RoleBinding",
   plural: "rolebindings",
   role: "binding",
-  describe(binding, index) {
+  describe(binding) {
     if (isBuiltIn(binding)) return undefined
-    const { metadata, roleRef, subjects = [] } = binding
+    const { metadata, subjects = [] } = binding
     const others = subjects.filter(({ kind }) => kind !== "ServiceAccount").map(({ kind, name }) => `${kind} ${name}`)
     return {
       status: metadata.namespace
