@@ -53,7 +53,7 @@ test("link-scenario: the zone outage is in progress @medium", async () => {
   expect(Math.abs(left - seconds(24))).toBeLessThan(seconds(3))
 })
 
-test("recording-fork: both branches open", async () => {
+test("recording-fork: both branches open @medium", async () => {
   const page = await open({ type: "file", text: fixture("recording-fork.json") })
   const { now, branch, hosts, timeline } = await page.frame()
   expect(timeline?.branches.map(({ name }) => name)).toEqual(["main", "before crash node-2"])

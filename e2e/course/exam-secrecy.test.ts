@@ -80,26 +80,29 @@ test("the students' copy has none, and never replaces the author's file", async 
 test.each([
   ["an exam", "Student A"],
   ["an embed or a practice run", undefined],
-])("the frames, saved cluster, link and result of %s have none, even from the author's file", async (_, student) => {
-  const scenario = scenarioIn(course)
-  const { topology, script, seed } = scenario
-  const page = await new FakePage(1).boot(topology.seed, topology as unknown as JsonObject)
-  page.send({ type: "play", input: { type: "play/start", script, seed, ...(student && { student }) } })
-  page.send({ type: "pace", playing: true, speed: 100, confirmed: "spendTime" })
-  await page.advance(200, 20)
-  page.send({ type: "run", run: "r", line: "kubectl create ns lab", follow: false })
-  page.send({ type: "play", input: { type: "play/submit" } })
-  await page.advance(400, 20)
-  expect((await page.frame()).scenarioRun).toMatchObject({ status: "failed", points: 2 })
-  page.send({ type: "save", id: 1 }, { type: "result", id: 2 }, { type: "share", view: {} })
-  while (!page.last("shared")) await page.advance()
-  for (const type of ["frame", "saved", "shared"] as const)
-    expectNoAnswers(page.responses.filter((each) => each.type === type).map((each) => JSON.stringify(each)))
-  if (student === undefined) return
+])(
+  "the frames, saved cluster, link and result of %s have none, even from the author's file @medium",
+  async (_, student) => {
+    const scenario = scenarioIn(course)
+    const { topology, script, seed } = scenario
+    const page = await new FakePage(1).boot(topology.seed, topology as unknown as JsonObject)
+    page.send({ type: "play", input: { type: "play/start", script, seed, ...(student && { student }) } })
+    page.send({ type: "pace", playing: true, speed: 100, confirmed: "spendTime" })
+    await page.advance(200, 20)
+    page.send({ type: "run", run: "r", line: "kubectl create ns lab", follow: false })
+    page.send({ type: "play", input: { type: "play/submit" } })
+    await page.advance(400, 20)
+    expect((await page.frame()).scenarioRun).toMatchObject({ status: "failed", points: 2 })
+    page.send({ type: "save", id: 1 }, { type: "result", id: 2 }, { type: "share", view: {} })
+    while (!page.last("shared")) await page.advance()
+    for (const type of ["frame", "saved", "shared"] as const)
+      expectNoAnswers(page.responses.filter((each) => each.type === type).map((each) => JSON.stringify(each)))
+    if (student === undefined) return
 
-  const text = JSON.stringify(page.last("result")?.result)
-  expectNoAnswers([text])
-  expect(await scenarioCommand.run(["copy", exam, "--out", join(out, "copy")])).toBe(0)
-  for (const copy of [scenario, scenarioIn(join(out, "copy"))])
-    expect(await grade(copy, { file: "a", text })).toMatchObject({ status: "ok", points: 2 })
-})
+    const text = JSON.stringify(page.last("result")?.result)
+    expectNoAnswers([text])
+    expect(await scenarioCommand.run(["copy", exam, "--out", join(out, "copy")])).toBe(0)
+    for (const copy of [scenario, scenarioIn(join(out, "copy"))])
+      expect(await grade(copy, { file: "a", text })).toMatchObject({ status: "ok", points: 2 })
+  },
+)

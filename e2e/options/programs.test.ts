@@ -52,7 +52,7 @@ describe("programs", () => {
     expect(run(session, "kubectl exec tools -- sh -c 'kubctl; true'")).toMatch(looksAbsent)
   })
 
-  it.each([undefined, "node-1"])("of the machine %s", (machine) => {
+  it.each([undefined, "node-1"])("of the machine %s @medium", (machine) => {
     const session = new Session(defaultTopology)
     expect(absentIn(run(session, probe(realPrograms("server")).trimEnd(), machine))).toEqual([])
     expect(run(session, "kubctl", machine)).toMatch(looksAbsent)

@@ -59,7 +59,7 @@ test.each([
   [{}, []],
   [{ prints: "banner" }, ['no command prints "banner"']],
   [{ goal: "exists('ConfigMap', 'banner')" }, ["its goal is not met: proof"]],
-])("the check of a case with %j finds %j", (options, errors) => {
+])("the check of a case with %j finds %j @medium", (options, errors) => {
   expect(checkCase(lessonWith(options).cases![0]!)).toEqual(errors)
 })
 

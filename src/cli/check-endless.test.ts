@@ -89,7 +89,7 @@ test("the checks of a scenario and of its course name the command of a step @slo
   expect(await run(courseCommand, "check", folder)).toEqual(result)
 })
 
-test("the limit holds in the copy of the cluster that a goal's test runs in", async () => {
+test("the limit holds in the copy of the cluster that a goal's test runs in @medium", async () => {
   const goals = [{ name: "tested", within: "2m", expect: "true", test: [{ run: "cat /dev/zero > /dev/null" }] }]
   const file = join(folderOf({ "loop.yaml": scenarioWith({ goals }) }), "loop.yaml")
   expect(await run(scenarioCommand, "check", file)).toEqual({ code: 1, output: expect.stringContaining(didNotEnd) })

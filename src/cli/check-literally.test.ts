@@ -48,7 +48,7 @@ test("a needed command outside the tasks is a warning at the task, and keeps the
   })
 })
 
-test("every command is run, even if the solution does not follow the text", () => {
+test("every command is run, even if the solution does not follow the text @medium", () => {
   const solution = "$ kubectl create configmap a\n$ kubectl label configmap a done=yes"
   expect(check({ "lesson.md": lesson(task("Do it.\n") + code("kubectl get podz")), "solve.txt": solution })).toEqual({
     exit: 1,

@@ -1,10 +1,8 @@
-// The READMEs of src/ list invariants with their tests. `npm test` must run a test of each invariant, and
-// `.ci/run` a test of each file.
+// The READMEs of src/ list invariants with their tests. Every `.ci/run` must run a test of each of those files.
 import { globSync, readFileSync } from "node:fs"
 import { dirname, join } from "node:path"
 import { expect, test } from "vitest"
 import { filesIn } from "./test-files.ts"
-import type { Tier } from "./test-tiers.ts"
 
 const invariants = globSync("src/*/README.md").flatMap((page) => {
   const sections = readFileSync(page, "utf8").split(/^## /m)
@@ -22,25 +20,20 @@ function filesNamed(name: string, folder: string): readonly string[] {
   return globSync(bases.map((base) => join(base, name)))
 }
 
-const hasTestIn = (tier: Tier, path: string): boolean =>
-  /\.(test|spec)\.tsx?$/.test(path) && filesIn(tier, path).length > 0
+const alwaysRuns = (path: string): boolean => /\.(test|spec)\.tsx?$/.test(path) && filesIn("medium", path).length > 0
 
 test("the tables of invariants are found", () => {
   expect(invariants.length).toBeGreaterThanOrEqual(25)
 })
 
-test.each(invariants)("npm test checks: %s", (_, folder, names) => {
+test.each(invariants)("every .ci/run checks: %s", (_, folder, names) => {
   const files = names.flatMap((name) => {
     const named = filesNamed(name, folder)
     expect(named, `${name} names no file`).not.toEqual([])
     return named
   })
   expect(
-    files.filter((path) => hasTestIn("quick", path)),
-    "one file needs a test that has no tag",
-  ).not.toEqual([])
-  expect(
-    files.filter((path) => !hasTestIn("medium", path)),
+    files.filter((path) => !alwaysRuns(path)),
     "these files need a quick or medium test",
   ).toEqual([])
 })

@@ -81,7 +81,7 @@ it("reports the line of a step whose command fails, even if the step is hidden @
   expect(output).toContainEqual(expect.stringMatching(/own\.yaml:6:\d+: spec\.timeline\[0\]: .*"wbe" not found$/))
 })
 
-it("warns once about a selector that never matches, and still passes", async () => {
+it("warns once about a selector that never matches, and still passes @medium", async () => {
   const file = scenarioFileWith(`timeline: [{name: typo, when: "pods('app=wbe').size() > 0", do: {say: Hello}}]`)
   expect(await scenarioCommand.run(["run", file, "--seeds", "2"])).toBe(0)
   expect(output.filter((line) => line.startsWith("warning"))).toEqual([

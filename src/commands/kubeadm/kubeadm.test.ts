@@ -1,3 +1,4 @@
+import { describe } from "vitest"
 import { testTranscripts } from "../../dev/testing/terminal-transcripts.ts"
 
-testTranscripts(import.meta.dirname)
+describe("kubeadm @medium", () => testTranscripts(import.meta.dirname))

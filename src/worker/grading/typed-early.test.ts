@@ -65,7 +65,7 @@ test.each<[string, number, readonly Step[]]>([
   ["a line that was interrupted before the start", 0, [slowSolve, interrupt, start]],
   ["a line just after the start, a hint and an allowed crash", 3, [start, slowSolve, hint, crash]],
   ["a line after the deadline", 0, [start, 21, solve]],
-])("the page and the grader agree on %s", async (_, points, steps) => {
+])("the page and the grader agree on %s @medium", async (_, points, steps) => {
   expect(await takeAndGrade(steps)).toMatchObject({ shown: points, row: { status: "ok", points } })
 })
 

@@ -83,7 +83,7 @@ it("answers without a replay after a rewind, even to between a write and its res
   }
 })
 
-it("keeps branches apart, although they use the same revisions and event IDs", async () => {
+it("keeps branches apart, although they use the same revisions and event IDs @medium", async () => {
   const world = await withReplacedPods()
   await world.history.seek(seconds(50))
   await run(world, "kubectl scale deployment web --replicas=3", create("other"))

@@ -46,7 +46,7 @@ test("advises in the sandbox without changing the history, and knows what a rewi
   expect(advice?.fixes).toEqual([{ type: "present", branch: 1, at: seconds(63) }])
 })
 
-test("in a drill, corrects a command but says nothing about the cluster", async () => {
+test("in a drill, corrects a command but says nothing about the cluster @medium", async () => {
   const page = await start({ goals: [{ name: "never", expect: "false" }] })
   expect((await ask(page, misspelt))?.text).toContain("kubectl")
   expect(await ask(page, elsewhere)).toBeUndefined()

@@ -78,7 +78,7 @@ const asInRelease3 = (saved: Saved): Saved => ({
 test.each([
   ["recorded times", (saved: Saved) => saved],
   ["quotes alone", asInRelease3],
-])("%s keep each branch's ids through a rewind, a save and a third engine", async (_, convert) => {
+])("%s keep each branch's ids through a rewind, a save and a third engine @medium", async (_, convert) => {
   const page = await open(slower(convert(recorded), 2))
   expect(page.last("opened")?.differences).toEqual([])
   await expectIds(page)

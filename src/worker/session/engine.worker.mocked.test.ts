@@ -25,7 +25,7 @@ vi.stubGlobal("Worker", FakeNodesWorker)
 vi.stubGlobal("location", { href: "", protocol: "https:" })
 afterAll(() => void vi.unstubAllGlobals())
 
-test("the engine answers pings itself until its second worker has loaded, and then only relays that worker's replies", async () => {
+test("the engine answers pings itself until its second worker has loaded, and then only relays that worker's replies @medium", async () => {
   await import("./engine.worker.ts")
   const ping = (): void => page.onmessage({ data: { type: "ping" } })
   page.onmessage({ data: { type: "boot", id: 0, seed: 1, topology: {}, workers: 2 } })

@@ -66,7 +66,7 @@ test("a scenario that starts with its cluster has the same history as one that s
   expect(await outcomeOf(page)).toEqual(expected)
 })
 
-test("a preloaded scenario waits silently at its opening, and has the same history", async () => {
+test("a preloaded scenario waits silently at its opening, and has the same history @medium", async () => {
   const page = await pageAfter(preload)
   expect(page.responses).toEqual([])
   page.send(preload)

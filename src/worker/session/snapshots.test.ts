@@ -120,7 +120,7 @@ async function firstResponses(request: WorkerRequest): Promise<readonly WorkerRe
   return page.responses
 }
 
-test("a new cluster is the same whether it boots or starts from the site's snapshot", async () => {
+test("a new cluster is the same whether it boots or starts from the site's snapshot @medium", async () => {
   const snapshot = await bootSnapshot(readTopology(topology) as Topology)
   const [booted, restored] = [new FakePage(1), new FakePage(1)]
   const request = { type: "boot", id: 0, seed: 1, topology, start: { until: headStart, resume: false } } as const

@@ -64,7 +64,7 @@ async function twoBranches(): Promise<FakePage> {
 }
 
 it(
-  "after any series of seeks, the page shows the same as a fresh page opened at that time",
+  "after any series of seeks, the page shows the same as a fresh page opened at that time @medium",
   { timeout: 120_000 },
   async () => {
     const page = await twoBranches()

@@ -51,7 +51,7 @@ it("scales every built-in kind that has a scale subresource @medium", () => {
   expect(laptop.exec("kubectl get rs,sts,rc -o jsonpath='{.items[*].spec.replicas}'")).toBe("2 2 2[0]")
 })
 
-it("scales a custom resource whose CRD defines the scale subresource", () => {
+it("scales a custom resource whose CRD defines the scale subresource @medium", () => {
   const laptop = new Laptop()
   const integer = { type: "integer" }
   const schema = {

@@ -88,7 +88,7 @@ describe("the cause of an event", () => {
       expect(recorder.chain(synced)[1]).not.toBe("etcd: disk/synced")
   })
 
-  it("is the request itself for a read that had to wait for a later write", () => {
+  it("is the request itself for a read that had to wait for a later write @medium", () => {
     const { lab, witness: recorder } = cluster()
     const settings = "/api/v1/namespaces/default/configmaps"
     lab.request("GET", `${settings}?resourceVersion=${lab.revision + 1}&resourceVersionMatch=NotOlderThan`)
@@ -195,7 +195,7 @@ describe("the cause of an event", () => {
     ])
   })
 
-  it("is the container's exit when the Pod's status reports it", () => {
+  it("is the container's exit when the Pod's status reports it @medium", () => {
     const { lab, witness: recorder } = cluster(1)
     lab.request("POST", deployments, deployment("web", 1))
     lab.run(seconds(30))

@@ -241,7 +241,7 @@ describe("three control planes with stacked etcd", () => {
     expect(deployAndWait(lab)).toEqual([true, true, true])
   })
 
-  it("survive the loss of any one machine, including the first, without losing data", () => {
+  it("survive the loss of any one machine, including the first, without losing data @medium", () => {
     for (const host of [1, 2, 3]) {
       const lab = three()
       lab.line("kubectl create namespace before")

@@ -103,7 +103,7 @@ const deployment: JsonObject = {
 }
 
 describe("the effects of a learner's action", () => {
-  it.each([1, 2, 3])("are followed from a deleted Pod to its replacement, and end there (seed %i)", (seed) => {
+  it.each([1, 2, 3])("are followed from a deleted Pod to its replacement, and end there (seed %i) @medium", (seed) => {
     const lab = new Lab(seed)
     lab.request("POST", "/apis/apps/v1/namespaces/default/deployments", deployment)
     lab.run(seconds(40))

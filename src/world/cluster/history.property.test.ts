@@ -104,7 +104,7 @@ function runPlan(
 
 describe("the history of a cluster", () => {
   it(
-    "is identical when run again, in 2 and 5 shards, when replayed from its recording, and when resumed from a forked checkpoint",
+    "is identical when run again, in 2 and 5 shards, when replayed from its recording, and when resumed from a forked checkpoint @medium",
     async () => {
       await fc.assert(
         fc.property(seeds, plans, fc.integer({ min: 0, max: 129_000_000 }), (seed, list, cut) => {

@@ -15,7 +15,7 @@ function named(object: Json, name: string): Json {
     : object
 }
 
-it("malformed objects that the API server accepts do not crash the controllers, the scheduler or the kubelets", async () => {
+it("malformed objects that the API server accepts do not crash the controllers, the scheduler or the kubelets @medium", async () => {
   await fc.assert(
     fc.property(fc.array(malformedObject, { minLength: 20, maxLength: 40 }), (all) => {
       const lab = new Lab()

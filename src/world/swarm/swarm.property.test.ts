@@ -6,6 +6,6 @@ import { swarm } from "./swarm.ts"
 const firstSeed = 4 + 100 * Math.abs(Number(process.env["ORRERY_TEST_SEED"] ?? 1) - 1)
 const seeds = Array.from({ length: caseCount(100, 1) }, (_, i) => firstSeed + i)
 
-test.each(seeds)("a cluster converges and goes idle after random workloads and faults: seed %i", (seed) => {
+test.each(seeds)("a cluster converges and goes idle after random workloads and faults: seed %i @medium", (seed) => {
   expect(swarm(seed).problems, `to reproduce: npm run orrery -- swarm --from ${seed} --seeds 1`).toEqual([])
 })

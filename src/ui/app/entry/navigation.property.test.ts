@@ -116,7 +116,7 @@ interface Expected {
   readonly search?: string
 }
 
-test("no cluster is saved under another's ID, no command is lost, and the last request wins", async () => {
+test("no cluster is saved under another's ID, no command is lost, and the last request wins @medium", async () => {
   vi.useFakeTimers()
   vi.doMock("../../platform/site-data.ts", () => ({ loadSiteData }))
   const writes: [string, SavedCluster][] = []

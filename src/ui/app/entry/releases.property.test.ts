@@ -64,7 +64,7 @@ const visit = fc.record({
   which: fc.nat(5),
 })
 
-test("older and newer releases take turns with one browser's storage, and lose nothing", async () => {
+test("older and newer releases take turns with one browser's storage, and lose nothing @medium", async () => {
   vi.useFakeTimers()
   vi.doMock("../../platform/site-data.ts", () => ({ loadSiteData: async () => ({ courses: [], drills: [] }) }))
   vi.doMock("../../platform/key-value.ts", () => fakeDatabases.module)

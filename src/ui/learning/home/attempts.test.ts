@@ -140,7 +140,7 @@ describe("an attempt that was counted, but has no run", () => {
   test.each([
     ["the next run was practice", interrupted],
     ["only the number of the next run tells of it", undefined],
-  ])("leaves the item without a grade if %s", async (_, record) => {
+  ])("leaves the item without a grade if %s @medium", async (_, record) => {
     const library = courseWith("path: drill.yaml, attempts: 1")
     const row = await rowOf(library, fileWith(library, record, two))
     expect(row).toMatchObject({ work: [], ungraded: ["drill"], total: null, flags: [expect.stringContaining(missing)] })

@@ -89,7 +89,7 @@ describe("the path of a request", () => {
     expect(lastHop(path)?.after.source).toBe(`${serviceIp}:80`)
   })
 
-  it("shows the masquerading of a node port, and its reversal", () => {
+  it("shows the masquerading of a node port, and its reversal @medium", () => {
     const path = webCluster().trace("curl -s node-1:30080")
     expect(outline(path)).toMatch(
       /^send@laptop link@node-1 dnat@node-1 routeVia@node-1 masquerade@node-1 link@node-2 .* unnat@node-1 link@laptop receive@laptop$/,

@@ -63,7 +63,7 @@ describe("faults of the text", () => {
     ["job.yaml", "fault | running | - name: import"],
   ])("finds the one in %s @medium", (name, finding) => expect(found(input(name))).toEqual([finding]))
 
-  it("shows no Pods behind the Service of a refused Deployment", () => {
+  it("shows no Pods behind the Service of a refused Deployment @medium", () => {
     const { tracks } = run(file(deployment("imagePullpolicy: Always"), service()))
     const gates = tracks.find(({ id }) => id.startsWith("Service"))?.gates ?? []
     expect(gates.map(({ state }) => state)).toEqual(["passed", "stopped", "unreached"])

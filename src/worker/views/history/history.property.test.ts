@@ -103,7 +103,7 @@ async function reload(page: FakePage, usesSnapshot: boolean) {
   return reloaded
 }
 
-test("a history agrees with the cluster rewound to its moments, also on a branch and after a reload", async () => {
+test("a history agrees with the cluster rewound to its moments, also on a branch and after a reload @medium", async () => {
   const picks = fc.array(fc.nat(), { minLength: 3, maxLength: 3 })
   await fc.assert(
     fc.asyncProperty(

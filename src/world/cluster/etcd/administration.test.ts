@@ -39,7 +39,7 @@ reject ^later`
   expect(runCase(session, external)).toEqual([])
 })
 
-test("the former members cannot take over a member that was forced into a new cluster", () => {
+test("the former members cannot take over a member that was forced into a new cluster @medium", () => {
   const session = `
 $ for n in 1 2 3; do ssh etcd-$n systemctl stop etcd; done
 etcd-1$ sed -i 's/--name/--force-new-cluster --name/' /etc/systemd/system/etcd.service; systemctl daemon-reload; systemctl start etcd

@@ -46,7 +46,7 @@ test.each<Parameters<typeof expectCost>>([
   ["healthy", off, 4],
   ["about to fail", restart, 0],
   ["failing periodically", repeated(restart), 0],
-])("on a site that is %s, `%s` costs %i points", expectCost)
+])("on a site that is %s, `%s` costs %i points @medium", expectCost)
 
 test.each<Parameters<typeof expectCost>>([
   ["healthy", twoMinutesOff, 3],

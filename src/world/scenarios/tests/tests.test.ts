@@ -198,7 +198,7 @@ describe("steps", () => {
 describe("goals", () => {
   const needsMap = [{ run: "kubectl get configmap fix", say: "No fix." }]
 
-  test("a failed test is repeated after a change, and a replay in any slices gives the same history", () => {
+  test("a failed test is repeated after a change, and a replay in any slices gives the same history @medium", () => {
     const cluster = started({ goals: [{ name: "goal", within: "5m", test: needsMap }] })
     expect(goalOf(cluster)).toMatchObject({ state: "open", why: "No fix.", holdsSince: undefined })
     cluster.enter("kubectl create configmap fix")

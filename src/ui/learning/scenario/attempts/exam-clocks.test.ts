@@ -25,7 +25,7 @@ test.each([
   ["tasks, later", withTasks, 5],
   ["tasks, while it was paused", withTasks, 0],
   ["goals", withGoals, 5],
-])("an exam with %s that has ended comes back from an earlier backup ended", (_, text, secondsLater) => {
+])("an exam with %s that has ended comes back from an earlier backup ended @medium", (_, text, secondsLater) => {
   const scenario = scenarioOf(text)
   const { recording } = takeExam(scenario, "Ada", (cluster) => cluster.run(seconds(5)))
   const times = { scenario: "quiz", attempt: 1, startedAt: 5, elapsedMillis: 0, pauses: 0, pausedMillis: 0 }
