@@ -9,7 +9,6 @@ import type { Route } from "./places.ts"
 import type { RoutingResult } from "./routing-result.ts"
 import type { LinkOutcome } from "./rules.ts"
 import type { OuterHeader, VxlanPeer } from "./vxlan-device.ts"
-
 import type { WebRequest } from "./web.ts"
 
 /** A request or datagram that a process is about to send. */

@@ -640,6 +640,19 @@ test.for<readonly [setUp: string, line: () => string, cause: string]>([
   expect(blocked?.fixes.map(({ type }) => type)).toEqual(["why", "interrupt"])
 })
 
+test.for([
+  ["kubectl run typo --image=nginx:1.99; sleep 10", "kubectl wait --for=jsonpath={.status.phase}=Failed pod typo"],
+  [
+    `kubectl run slow --image=nginx --command --overrides='{"spec":{"containers":[{"name":"slow","image":"nginx","command":["sh","-c","sleep 200; nginx -g \\"daemon off;\\""],"readinessProbe":{"httpGet":{"port":80}}}]}}' -- true; sleep 90`,
+    "kubectl wait --for=condition=Ready pod slow",
+  ],
+  ["true", "kubectl rollout status daemonset kube-proxy -n kube-system"],
+])("after %s, `%s` may still finish, so it is not called blocked @medium", ([setUp = "", line = ""]) => {
+  const cluster = base.fork()
+  expect(cluster.command(setUp).problem).toBe("")
+  expect(coach(line, { cluster, phase: "waiting" })?.text ?? "").not.toContain("blocked")
+})
+
 test("a rollout that is only slow offers Speed up @medium", () => {
   const line = "kubectl create deployment fresh --image=postgres:17 && kubectl rollout status deployment/fresh"
   expect(coach(line, { phase: "waiting" })?.fixes).toContainEqual({ type: "speed-up" })

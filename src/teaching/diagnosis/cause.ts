@@ -32,6 +32,8 @@ interface Traits {
   readonly gate?: GateName | undefined
   /** It ends by itself, so its path waits instead of stopping. */
   readonly isWaiting?: boolean | undefined
+  /** It is a stop for now, but a command that waits for its subject may still finish, as after a slow start. */
+  readonly isInconclusive?: boolean | undefined
   /**
    * How it counts in the search for root causes, which otherwise takes the reasons that have none below them.
    *

@@ -37,6 +37,7 @@ export function defineError<Case = unknown>(
     const meaning = cause(about, symptom.subject, {
       since: symptom.since,
       isWaiting: symptom.isWaiting,
+      isInconclusive: symptom.isInconclusive,
       card: card?.(about, it) ?? symptom.card,
       evidence: () => evidence?.(it, about),
     })

@@ -50,8 +50,9 @@ function behindProbe(root: Reason, notes: readonly Reason[]): Reason {
   return note ? inPlaceOf(root, note) : root
 }
 
-/** Whether everything that these reasons wait for will happen by itself. */
-export function willEnd(blockers: readonly Reason[]): boolean {
+/** The first root cause that waiting will not remove, if any. */
+export function lastingCause(blockers: readonly Reason[]): Reason | undefined {
   const causes = rootCauses(blockers)
-  return causes.some(({ role }) => role === "remedy") || causes.every(({ isWaiting }) => isWaiting)
+  if (causes.some(({ role }) => role === "remedy")) return undefined
+  return causes.find(({ isWaiting, isInconclusive }) => !isWaiting && !isInconclusive)
 }

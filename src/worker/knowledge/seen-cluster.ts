@@ -19,7 +19,6 @@ import { ObjectTracker } from "../views/object-changes.ts"
 import { viewPod } from "../views/pod-view.ts"
 import { nodeOfRow, podOfRow, readyCount, resourceOfRow } from "./row-views.ts"
 import type { Sighting } from "./sightings.ts"
-
 import { textAt } from "../../core/base/json-path.ts"
 
 export const staleAfter = seconds(30)

@@ -49,8 +49,8 @@ const unmetIn = (rule: RouteRule, decision: ProxyDecision): readonly MatchCondit
 
 function conditionRow({ type, name, required, sent, isMet }: MatchCondition): Row {
   const label = words("condition", { context: type, name })
-  // A header that is not the one asked for may be a credential.
-  const shown = type === "header" && /auth|cookie|token|key|secret/i.test(name) && sent ? words("another-value") : sent
+  // A value that is not the one asked for may be a credential.
+  const shown = /auth|cookie|token|key|secret/i.test(name) && sent ? words("another-value") : sent
   return pair(fact(label, isMet ? required : shown), fact(label, required), isMet)
 }
 

@@ -34,15 +34,15 @@ test("broken references and unschedulable Pods carry their reasons @slow", async
 ---
 { apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: { name: shop }, spec: { defaultBackend: { service: { name: gone, port: { number: 80 } } } } }`
   await run("kubectl apply -f -", 10, `---${manifest}`)
-  expect(object("services/default/web")?.problem).toEqual({
+  expect(object("services/default/web")?.problem).toMatchObject({
     say: "nearMatch",
     about: { selector: "app=wbe", labels: "app=web" },
   })
-  expect(object("pods/default/app")?.problem).toEqual({
+  expect(object("pods/default/app")?.problem).toMatchObject({
     say: "notFound",
     about: { kind: "ConfigMap", name: "settings" },
   })
-  expect(object("pods/default/big")?.problem).toEqual({
+  expect(object("pods/default/big")?.problem).toMatchObject({
     say: "noNodeFits",
     about: { reasons: "3 Insufficient cpu, 3 Insufficient memory, 1 untolerated taint" },
   })
@@ -167,8 +167,8 @@ test("Pods show a missing node or scheduler, their ControllerRevision and their 
 ---
 { apiVersion: apps/v1, kind: DaemonSet, metadata: { name: agent }, spec: { ${spec("agent")} } }`
   await run("kubectl apply -f -", 10, manifest)
-  expect(object("pods/default/a")?.problem).toEqual({ say: "notFound", about: { kind: "Node", name: "typo" } })
-  expect(object("pods/default/b")?.problem).toEqual({ say: "otherScheduler", about: { name: "mine" } })
+  expect(object("pods/default/a")?.problem).toMatchObject({ say: "notFound", about: { kind: "Node", name: "typo" } })
+  expect(object("pods/default/b")?.problem).toMatchObject({ say: "otherScheduler", about: { name: "mine" } })
   expect(diagram.controlPlane?.keys.find(({ prefix }) => prefix === "/registry/minions/")?.count).toBe(4)
   await run("kubectl set image statefulset/db daemonset/agent c=nginx:1.28", 2)
   await after({ type: "act", action: { type: "host/crash", host: "node-1" } }, 70)
@@ -198,12 +198,12 @@ test("a Service whose target port is closed says so, unless causes are hidden @s
   const { run, look, page, object } = await openCluster({ nodes: 1 })
   await run(`sleep 8; ${createWeb}; for p in 80 81; do kubectl expose deploy web --name=to-$p --port=$p; done`, 30)
   expect(object("services/default/to-80")).toMatchObject({ look: "ready", problem: undefined })
-  expect(object("services/default/to-81")?.problem).toEqual({
+  expect(object("services/default/to-81")?.problem).toMatchObject({
     say: "closedPort",
     about: { target: 81, listening: "80" },
   })
   await run("kubectl expose deploy web --name=named --port=80 --target-port=http", 5)
-  expect(object("services/default/named")?.problem).toEqual({ say: "undeclaredPort", about: { name: "http" } })
+  expect(object("services/default/named")?.problem).toMatchObject({ say: "undeclaredPort", about: { name: "http" } })
   page.send({ type: "direction", causes: "hidden" })
   await look()
   expect(object("services/default/to-81")).toMatchObject({ look: "ready", problem: undefined })
@@ -256,8 +256,8 @@ test("a Service's card has its node port, no partial list of labels, and the fin
   await run("kubectl create deployment web --image=nginx; kubectl create job cache --image=redis", 5)
   await run("kubectl create service loadbalancer carts --tcp=80", 2)
   expect(card()?.detail).toMatchObject({ about: { ports: expect.stringMatching(/:80 \(node :3\d{4}\) → 80$/) } })
-  expect(card()?.problem).toEqual({ say: "noMatch", about: { selector: "app=carts" } })
+  expect(card()?.problem).toMatchObject({ say: "noMatch", about: { selector: "app=carts" } })
   await run("kubectl patch service carts --type=merge -p 'metadata: {finalizers: [example.com/alarm]}'", 2)
   await run("kubectl delete service carts --wait=false", 30)
-  expect(card()?.problem).toEqual({ say: "awaitsFinalizers", about: { count: 1, names: "example.com/alarm" } })
+  expect(card()?.problem).toMatchObject({ say: "awaitsFinalizers", about: { count: 1, names: "example.com/alarm" } })
 })

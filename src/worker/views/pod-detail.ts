@@ -59,8 +59,7 @@ export function viewPodDetail(
   const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec
   const owner = index.owner(pod)
   const degraded = degradations[pod.metadata.uid ?? ""] ?? []
-  const { runtime: _runtime, ...withoutRuntime } = cluster
-  const ctx = contextOf(withoutCauses ? withoutRuntime : cluster)
+  const ctx = contextOf(withoutCauses ? { ...cluster, runtime: undefined } : cluster)
   const view = (container: Container, type: ContainerDetail["type"]): ContainerDetail =>
     viewContainer({ pod, container, ctx }, type)
   const volumes = viewVolumes(pod, index)

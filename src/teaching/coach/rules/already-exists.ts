@@ -1,5 +1,5 @@
 import { quoted } from "../../../machine/shell/index.ts"
-import { willEnd } from "../../diagnosis/root-causes.ts"
+import { lastingCause } from "../../diagnosis/root-causes.ts"
 import { callWith } from "../command-line.ts"
 import { find, isSame, keyOf, named, namespaceOfCall, objectsCreatedBy, refTo } from "../objects.ts"
 import { advice, insert, type Rule } from "../situation.ts"
@@ -20,7 +20,7 @@ export const alreadyExists: Rule = (situation) => {
   if (find(cluster, ref)?.metadata.deletionTimestamp !== undefined)
     return advice(
       `${named(ref)} is still being deleted. Its name is free once it is gone.`,
-      willEnd(cluster.blockersOf(keyOf(ref))) ? { type: "speed-up" } : { type: "why", key: keyOf(ref) },
+      lastingCause(cluster.blockersOf(keyOf(ref))) ? { type: "why", key: keyOf(ref) } : { type: "speed-up" },
     )
   if (ref.type.kind === "Namespace") return advice(`${named(ref)} already exists, so you can use it as it is.`)
   // Never suggest deleting what a lesson has set up.

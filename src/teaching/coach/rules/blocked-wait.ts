@@ -2,7 +2,7 @@ import { parseLabelSelector } from "../../../core/api/label-parser.ts"
 import type { ApiObject } from "../../../core/api/meta.ts"
 import { matches } from "../../../core/api/selectors.ts"
 import { englishOf } from "../../diagnosis/phrases.ts"
-import { rootCauses, willEnd } from "../../diagnosis/root-causes.ts"
+import { lastingCause } from "../../diagnosis/root-causes.ts"
 import type { KubectlCall } from "../command-line.ts"
 import { keyOf, namespaceOfCall, objectsIn, refTo, type Ref } from "../objects.ts"
 import { advice, type Rule, type Situation } from "../situation.ts"
@@ -30,20 +30,28 @@ function objectsOf(situation: Situation, call: KubectlCall): readonly Ref[] {
     : []
 }
 
+/** `kubectl wait` can also wait for a failure, or for any value. */
+const waitsForSuccess = ({ verb, flags }: KubectlCall): boolean =>
+  verb === "wait"
+    ? /^condition=(ready|available|complete|programmed)(=true)?$/i.test(flags.get("for") ?? "")
+    : ["delete", "drain", "rollout status"].includes(verb)
+
 /** A command waits for something that time alone will not bring. */
 export const blockedWait: Rule = (situation) => {
-  const calls = situation.calls.filter(({ verb }) => ["delete", "drain", "rollout status", "wait"].includes(verb))
+  const [call, other] = situation.calls.filter(({ verb }) =>
+    ["delete", "drain", "rollout status", "wait"].includes(verb),
+  )
   // In a longer line, another command may be the one that runs.
-  if (calls.length !== 1 || situation.commands.some(([program]) => program === "sleep")) return undefined
-  for (const call of calls)
-    for (const key of objectsOf(situation, call).map(keyOf)) {
-      // A drain waits only for the Pods on its node, and for the kubelet that ends them.
-      const blockers = situation.cluster
-        .blockersOf(key)
-        .filter(({ subject, gate }) => call.verb !== "drain" || subject.startsWith("pods/") || gate !== undefined)
-      const cause = willEnd(blockers) ? undefined : rootCauses(blockers).find(({ isWaiting }) => !isWaiting)
-      if (cause)
-        return advice(`This command is blocked. ${englishOf(cause)}`, { type: "why", key }, { type: "interrupt" })
-    }
+  if (!call || other || !waitsForSuccess(call) || situation.commands.some(([name]) => name === "sleep"))
+    return undefined
+  for (const key of objectsOf(situation, call).map(keyOf)) {
+    // A drain waits only for the Pods on its node, and for the kubelet that ends them.
+    const blockers = situation.cluster
+      .blockersOf(key)
+      .filter(({ subject, gate }) => call.verb !== "drain" || subject.startsWith("pods/") || gate !== undefined)
+    const cause = lastingCause(blockers)
+    if (cause)
+      return advice(`This command is blocked. ${englishOf(cause)}`, { type: "why", key }, { type: "interrupt" })
+  }
   return undefined
 }

@@ -11,6 +11,7 @@ import { backendPortOf } from "../../../kubernetes/addons/ingress-nginx/backend-
 import type { Ingress } from "../../../kubernetes/addons/ingress-nginx/ingress.ts"
 import { controlledBy, type Subject } from "../rule.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
+import { derivedInContext } from "../../../core/base/memo.ts"
 
 export type Service = Served<IService>
 export type ServicePort = NonNullable<NonNullable<IService["spec"]>["ports"]>[number]
@@ -29,12 +30,13 @@ export const isLive = ({ metadata, status }: Pod): boolean =>
   !metadata.deletionTimestamp && status.phase !== "Succeeded" && status.phase !== "Failed"
 export const isServing = (pod: Pod): boolean => isLive(pod) && isReady(pod)
 
-export function selectedBy(ctx: ClusterSnapshot, { metadata, spec }: Service): readonly Pod[] {
+const selectedAmong = derivedInContext((pods: readonly Pod[], { spec }: Service): readonly Pod[] => {
   const selector = fromMap(spec?.selector ?? {})
-  return selector.length === 0
-    ? []
-    : podsIn(ctx, metadata.namespace).filter((pod) => matches(selector, pod.metadata.labels))
-}
+  return selector.length === 0 ? [] : pods.filter((pod) => matches(selector, pod.metadata.labels))
+})
+
+export const selectedBy = (ctx: ClusterSnapshot, service: Service): readonly Pod[] =>
+  selectedAmong(podsIn(ctx, service.metadata.namespace))(service)
 
 /** The number that a Service's `targetPort` has on a Pod; undefined if no container has a port of that name. */
 export function targetPortOn({ spec }: Pod, { port, targetPort = port }: ServicePort): number | undefined {
@@ -93,6 +95,7 @@ export const revisionOf = (set: JsonObject): number =>
  * keeps such a Pod until its successor is ready, but its fault is that of a template that has been replaced.
  */
 export function withoutSuperseded(pods: readonly Pod[], ctx: ClusterSnapshot): readonly Pod[] {
+  if (pods.every(isServing)) return pods
   const controllerOf = (object: ApiObject | undefined): string | undefined =>
     object?.metadata.ownerReferences?.find(({ controller }) => controller)?.name
   const latest = new Map<string, number>()

@@ -20,7 +20,7 @@ export interface ClusterSnapshot {
   list(plural: string, namespace?: string): readonly JsonObject[]
   readonly machines: readonly MachineState[]
   /** Absent while the machines' real state is hidden. */
-  readonly runtime?: RuntimeFacts
+  readonly runtime?: RuntimeFacts | undefined
   /** Whether the machine of that name has been removed. */
   isTerminated?(machine: string): boolean
   /** The scheduler's last decision for a Pod, by the Pod's UID. */

@@ -95,7 +95,13 @@ function heldBy(subject: Subject, finalizer: string, ctx: DiagnosisContext): rea
   }
   const users = finalizer === "kubernetes.io/pvc-protection" ? podsUsing(ctx, subject.namespace, name) : []
   const pods = users.flatMap(({ metadata, spec }) => (spec.nodeName ? [metadata.name] : [])).join(", ")
-  if (pods !== "") return [claimInUse({ name, finalizer, pods }, key, { since })]
+  if (pods !== "")
+    return [
+      claimInUse({ name, finalizer, pods }, key, {
+        since,
+        isInconclusive: users.every((object) => isDeleting({ object })),
+      }),
+    ]
   if (!garbageCollectorFinalizers.includes(finalizer)) return [heldByFinalizer({ name, finalizer }, key, { since })]
   const outage = componentOutage(ctx, "kube-controller-manager")
   const left = finalizer === "orphan" ? [] : dependents(subject, ctx)

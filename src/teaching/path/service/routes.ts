@@ -22,7 +22,6 @@ import type { DiagnosisContext } from "../../diagnosis/rule.ts"
 import type { Gate } from "../contract.ts"
 import { gateAt, unreached } from "../tracks.ts"
 import { backendGates } from "./service-gates.ts"
-
 import type { Match } from "../../../machine/containers/programs/gateway/config.ts"
 
 export interface RouteRule {

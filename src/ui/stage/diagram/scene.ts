@@ -5,7 +5,6 @@ import type { Text } from "../../../messages/format.ts"
 import type { Scene } from "../../cluster/engine/diagram.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { noVisits } from "./visits/flow-links.ts"
-
 import type { MessageKey } from "../../../messages/format.ts"
 
 /** True inside the read-only diagram of the branch that is shown beside the current one. */

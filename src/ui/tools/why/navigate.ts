@@ -1,7 +1,8 @@
 import { create } from "zustand"
-import type { Micros } from "../../../core/base/time.ts"
+import { seconds, type Micros } from "../../../core/base/time.ts"
 import { selectionIdOf } from "../../cluster/engine/selection-id.ts"
 import { seek } from "../../cluster/engine/connection.ts"
+import { world } from "../../cluster/engine/world.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { moveSelection } from "../../view-state/settings.ts"
 
@@ -26,6 +27,23 @@ export function selectSubject(subject: string): void {
 export function goToCause(at: Micros | undefined, subject: string): void {
   selectSubject(subject)
   if (at === undefined || isLive) return
-  setVisiting(true)
+  visit(at)
   seek(at)
+}
+
+let stopWatching: (() => void) | undefined
+
+/** The visit ends when the cluster leaves that moment again. */
+function visit(at: Micros): void {
+  let hasArrived = false
+  stopWatching?.()
+  setVisiting(true)
+  stopWatching = world.subscribe(({ now }) => {
+    const isThere = Math.abs(now - at) < seconds(1)
+    if (hasArrived && !isThere) {
+      stopWatching?.()
+      setVisiting(false)
+    }
+    hasArrived ||= isThere
+  })
 }

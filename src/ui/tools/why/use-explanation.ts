@@ -3,7 +3,6 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-
 import { setVisiting, useCauseVisit } from "./navigate.ts"
 
 /**
@@ -43,7 +42,11 @@ export function useExplanation(question: Question, stage: string): ExplanationSt
     const update = (state: ExplanationState["state"], explanation?: Explanation): void => {
       if (open) setAnswer({ state, explanation, askedAt })
     }
-    const timers = [setTimeout(() => update("slow"), slowMillis), setTimeout(() => update("very slow"), verySlowMillis)]
+    const timers = [
+      // An earlier answer stays a little longer, so that the text does not vanish while it is read.
+      ...(asking === 0 ? [setTimeout(() => update("slow"), slowMillis)] : []),
+      setTimeout(() => update("very slow"), verySlowMillis),
+    ]
     const done = (): void => timers.forEach(clearTimeout)
     void why(question).then((explained) => {
       done()

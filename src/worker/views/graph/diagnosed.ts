@@ -2,7 +2,6 @@ import { causeOnCard } from "../../../teaching/diagnosis/card.ts"
 import type { DiagnosisContext } from "../../../teaching/diagnosis/rule.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import { lastRestartOfPod } from "../probes.ts"
-
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 
 /** A card with the words of its object's cause, if it has one. */
@@ -13,6 +12,8 @@ export function diagnosed(card: GraphObject, ctx: DiagnosisContext): GraphObject
     const lastRestart = pod && lastRestartOfPod(pod, ctx)
     return lastRestart ? { ...card, lastRestart } : card
   }
+  // That a Service has no endpoints matters more than that it has no external address.
+  if (card.problem && cause.gate === "balancer") return card
   return {
     ...card,
     problem: cause.card,

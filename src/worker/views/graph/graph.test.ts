@@ -5,7 +5,6 @@ import { ObjectTracker } from "../object-changes.ts"
 import { lastRestartOf } from "../probes.ts"
 import { describeObject } from "./graph.ts"
 import { ObjectIndex } from "./object-index.ts"
-
 import { problemOnCard } from "../../../dev/testing/card-problem.ts"
 
 function entry(kind: string, name: string, fields: JsonObject, metadata: JsonObject = {}): [string, JsonObject] {

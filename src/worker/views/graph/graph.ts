@@ -97,7 +97,9 @@ export function viewGraph(
     ...visible.filter((key) => pluralOf(key) !== "pods").slice(0, othersMax),
     ...visible.filter((key) => pluralOf(key) === "pods").slice(0, podsMax),
   ]
-  const ctx = cluster && !withoutCauses ? contextOf(cluster) : undefined
+  // The overview of a large cluster does not look inside Pods.
+  const runtime = withoutPods ? undefined : cluster?.runtime
+  const ctx = cluster && !withoutCauses ? contextOf({ ...cluster, runtime }) : undefined
   function explain(card: GraphObject): GraphObject {
     if (withoutCauses) return withoutCause(card)
     const own = ctx ? diagnosed(card, ctx) : card
@@ -115,7 +117,6 @@ export function viewGraph(
   const declared = connect(described, index)
   // A node that has lost contact keeps old rules, which say nothing about the others.
   const inContact = [...tables].flatMap(([node, own]) => (isInContact(index, node) ? own : []))
-  const runtime = withoutPods ? undefined : cluster?.runtime
   const explained = withoutCauses
     ? declared.objects
     : withMovedTags(runtime ? withPortlessEndpoints(declared, index, runtime) : declared.objects, index, pushed)

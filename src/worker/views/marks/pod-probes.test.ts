@@ -39,7 +39,7 @@ test("a card says that its probe's command is not a program, unless causes are h
   const { run, look, page, object } = await openCluster({ nodes: 1 }, { ...everything, parts: ["graph"] })
   const builtin = manifest.replace("httpGet: { path: /, port: 80 }", 'exec: { command: [exit, "0"] }')
   await run("sleep 8; kubectl apply -f -", 30, builtin)
-  expect(object(key)?.problem).toEqual({ say: "probeNotAProgram", about: { file: "exit" } })
+  expect(object(key)?.problem).toMatchObject({ say: "probeNotAProgram", about: { file: "exit" } })
   page.send({ type: "direction", causes: "hidden" })
   await look()
   expect(object(key)?.problem).toBeUndefined()

@@ -13,9 +13,7 @@ import type { Statement } from "./contract.ts"
 import { leadsTo } from "./leads.ts"
 import { labelled, titleOf } from "./places.ts"
 import { code, inNamespace, labelsText, listed } from "./wording.ts"
-
 import { closestMatch } from "../../../core/api/rules/closest-match.ts"
-
 import { parseLabelSelector } from "../../../core/api/label-parser.ts"
 
 const workloads = ["Deployment", "StatefulSet", "DaemonSet", "ReplicaSet", "Job", "CronJob"]

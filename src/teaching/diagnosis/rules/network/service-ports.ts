@@ -1,3 +1,4 @@
+import { groupBy } from "../../../../core/base/group.ts"
 import { defineCause, type Cause, type Reason } from "../../cause.ts"
 import { fieldOf, showOpenPorts, type Evidence } from "../../evidence.ts"
 import {
@@ -60,25 +61,33 @@ export const servicePorts: Rule = {
   reasons(subject, ctx) {
     const service = subject.object as Service
     if (isDeleting(subject)) return []
-    const pods = selectedBy(ctx, service).filter(isServing)
-    const byPort = (service.spec?.ports ?? []).map((port) => pods.map((pod): PortCase => ({ service, port, pod, ctx })))
+    const byWorkload = groupBy(selectedBy(ctx, service).filter(isServing), workloadNameOf)
+    const pods = [...byWorkload.values()].flatMap((alike) => alike.slice(0, podsMax))
+    const byPort = (service.spec?.ports ?? []).map((port) =>
+      pods.map((pod): Attempt => ({ service, port, pod, ctx, problem: problemOn({ service, port, pod, ctx }) })),
+    )
     // A Service works in part while one port leads to a server, so its card stays as it is.
-    const isOnCard = byPort.flat().every((it) => problemOn(it)?.card)
-    return byPort.flatMap((cases) => {
-      const found = problemAmong(cases)
+    const examined = byPort.flat().filter(({ port }) => isExamined(service, port))
+    const isOnCard = examined.length > 0 && examined.every(({ problem }) => problem?.card)
+    return byPort.flatMap((attempts) => {
+      const found = problemAmong(attempts)
       return found ? [isOnCard ? found : { ...found, card: undefined }] : []
     })
   },
 }
 
-/** `cases` has one port on each of the Service's Pods. */
-function problemAmong(cases: readonly PortCase[]): Reason | undefined {
-  const failing = cases.filter(problemOn)
+/** The Pods of one workload are alike, so only this many of each are examined. */
+const podsMax = 12
+
+type Attempt = PortCase & { readonly problem: Reason | undefined }
+
+/** `attempts` has one port on each of the Service's Pods. */
+function problemAmong(attempts: readonly Attempt[]): Reason | undefined {
+  const failing = attempts.filter(({ problem }) => problem)
   const [first] = failing
-  const problem = first && problemOn(first)
   const workloads = new Set(failing.map(({ pod }) => workloadNameOf(pod)))
-  if (!first || !problem || cases.every(({ pod }) => workloads.has(workloadNameOf(pod)))) return problem
-  const { service, port } = first
+  if (!first?.problem || attempts.every(({ pod }) => workloads.has(workloadNameOf(pod)))) return first?.problem
+  const { service, port, problem } = first
   const about = { name: service.metadata.name, port: port.port, others: [...workloads].join(", ") }
   return selectsTooMuch(about, serviceKey(service), {
     reasons: [{ ...problem, card: undefined }],

@@ -1,12 +1,15 @@
 import { isReady, type Pod } from "../../../../core/api/kinds/core/pod/types.ts"
+import { allClaimsOf } from "../../../../core/api/rules/volume-matching.ts"
 import { conditionOf, textAt } from "../../../../core/base/json-path.ts"
+import { causeOnCard } from "../../card.ts"
 import { defineCause, type Details, type Reason } from "../../cause.ts"
 import { withMeaning } from "../../errors.ts"
 import { alone, cardOf, describe, fact, pair } from "../../evidence.ts"
 import { containerField, errorEvidence, podCaseOf, specField, type PodCase } from "../../facts/pod-case.ts"
 import { podKey } from "../../facts/pods.ts"
-import { words } from "../../phrases.ts"
+import { words, type Words } from "../../phrases.ts"
 import { eventsOf, isDeleting, sinceOf, type Rule, type Subject } from "../../rule.ts"
+import { notFoundCard } from "../cards.ts"
 import { volumeWaits } from "../storage/attachments.ts"
 import { containerReasons, hasSandbox, setUpGate } from "./containers.ts"
 import { failedPod } from "./failed-pod.ts"
@@ -45,10 +48,17 @@ export const boundPod: Rule = {
     const pod = subject.object as Pod
     if (!pod.spec.nodeName || isDeleting(subject)) return []
     const it = podCaseOf(pod, ctx)
-    const lost = lostNode(pod, ctx)
+    // Until the control plane marks the node, the card shows what the Pod's last status says.
+    const lost = lostNode(pod, ctx).map((each) => ({
+      ...each,
+      card: each.card ?? causeOnCard(subject.key, containerReasons(pod, ctx))?.card,
+    }))
     if (lost.length > 0 || pod.status.phase === "Succeeded") return lost
     if (pod.status.phase === "Failed") return failedPod(it)
-    if (isReady(pod)) return pod.spec.containers.flatMap((container) => beingKilled({ ...it, container }))
+    if (isReady(pod))
+      return [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap((container) =>
+        beingKilled({ ...it, container }),
+      )
     const start = setUp(it, subject)
     // An init container also waits while a volume or the sandbox fails.
     const own = !start.isWaiting && !hasSandbox(pod) ? [] : [...containerReasons(pod, ctx), ...unmetGates(it)]
@@ -94,9 +104,19 @@ function setUp(it: PodCase, subject: Subject): Reason {
   const { message, count } = last
   const details: Details = /sandbox/i.test(message)
     ? sandboxFailure(it, message)
-    : { gate: "volumes", evidence: () => volumeEvidence(it, message) ?? errorEvidence(it, message) }
+    : {
+        gate: "volumes",
+        card: missingClaimCard(it),
+        evidence: () => volumeEvidence(it, message) ?? errorEvidence(it, message),
+      }
   const symptom = setUpFails({ ...about, message, count }, subject.key, { since, ...details })
   return withMeaning(symptom, [missingVolumeSource], it)
+}
+
+/** The scheduler would have noticed, so this is a Pod that names its own node. */
+function missingClaimCard({ pod, ctx }: PodCase): Words | undefined {
+  const name = allClaimsOf(pod).find((each) => !ctx.object(`persistentvolumeclaims/${pod.metadata.namespace}/${each}`))
+  return name === undefined ? undefined : notFoundCard({ kind: "PersistentVolumeClaim", name })
 }
 
 /** The sandbox counts against the Pod's memory limit, which a unit such as `128m` makes a fraction of a byte. */

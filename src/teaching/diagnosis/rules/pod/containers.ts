@@ -38,6 +38,8 @@ export function containerReasons(pod: Pod, ctx: DiagnosisContext): readonly Reas
       gate,
       evidence: () => (gate === "init" ? failedRunEvidence(it) : undefined),
     }),
+    // Beside a sidecar, the other containers run too.
+    ...(pod.status.phase === "Running" ? of(containers) : []),
   ]
 }
 

@@ -9,13 +9,13 @@ import { alone, cardOf, fact, fieldOf, kubectl, listed, pair, scopeCard, type Ev
 import { isRefusedEviction } from "../../facts/audit.ts"
 import { isLive, isServing, podKey, podsIn } from "../../facts/pods.ts"
 import { cardText, words } from "../../phrases.ts"
-import { willEnd } from "../../root-causes.ts"
+import { lastingCause } from "../../root-causes.ts"
 import type { DiagnosisContext, Rule } from "../../rule.ts"
 
 const budgetRefuses = defineCause("not/budget", {
   text: "PodDisruptionBudget {{name}} allows no disruption, so a drain cannot evict {{pod}} from {{node}}. Healthy Pods: {{healthy}}; required: {{needed}}.",
 })
-const severalBudgets = defineCause("not/budgets", {
+export const severalBudgets = defineCause("not/budgets", {
   text: "{{pod}} is selected by more than one PodDisruptionBudget ({{names}}), so a drain cannot evict it from {{node}}.",
 })
 
@@ -69,7 +69,7 @@ export function evictionRefusal(pod: Pod, ctx: DiagnosisContext): Reason | undef
   const unready = podsIn(ctx, namespace).filter((other) => isLive(other) && !isReady(other) && covers(budget, other))
   return budgetRefuses(about, podKey(pod), {
     // The budget has room again once the Pods that are on their way are ready.
-    isWaiting: all > needed && willEnd(unready.flatMap((other) => ctx.blockersOf(podKey(other)))),
+    isWaiting: all > needed && !lastingCause(unready.flatMap((other) => ctx.blockersOf(podKey(other)))),
     card: isTried && refusesCard(about),
     evidence: () => againstHealthyPods(budget, healthy, all),
   })

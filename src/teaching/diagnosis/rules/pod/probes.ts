@@ -68,6 +68,13 @@ function hasJustStarted(it: PodCase): boolean {
   return startedAt !== undefined && it.ctx.now - startedAt < seconds(delay + startSeconds)
 }
 
+/** A server that is still starting has no open port or is unhealthy, for any length of time. A wrong probe looks otherwise. */
+function mayBeStarting({ pod, ctx: { runtime } }: PodCase, output: string): boolean {
+  if (missingProgram.test(output) || /statuscode: 4\d\d/.test(output)) return false
+  const open = [...(runtime?.listeningPorts(pod, "TCP") ?? []), ...(runtime?.loopbackPorts(pod) ?? [])]
+  return !output.includes("refused") || open.length === 0 || pod.spec.containers.length > 1
+}
+
 const lastFailure = (it: PodCase, type: string): EventSummary | undefined =>
   containerEvents(it).findLast(
     (event) => event.reason === "Unhealthy" && event.message.toLowerCase().startsWith(`${type} probe`),
@@ -88,6 +95,7 @@ export function unreadyContainer(it: PodCase): readonly Reason[] {
   const symptom = probeFails({ ...about, message: failure.message, count: failure.count }, podKey(pod), {
     ...details,
     isWaiting: hasJustStarted(it),
+    isInconclusive: mayBeStarting(it, failure.message),
   })
   return [withMeaning(symptom, [probeCommand, probePort, probePath, probeUnhealthy], it)]
 }

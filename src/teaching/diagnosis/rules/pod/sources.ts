@@ -103,7 +103,9 @@ const besideStandInCard = cardText(
 )
 
 /** It names a stand-in whose real program might have created the object. */
-function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words {
+function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words | undefined {
+  // The error stays until the kubelet tries again.
+  if (ctx.object(`${kind}s/${pod.metadata.namespace}/${source}`)) return undefined
   const about = { kind: kind === "secret" ? "Secret" : "ConfigMap", name: source }
   const image = possibleWriter(podsIn(ctx, pod.metadata.namespace))
   return image ? besideStandInCard({ ...about, image }) : notFoundCard(about)

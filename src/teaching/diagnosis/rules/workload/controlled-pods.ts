@@ -5,7 +5,7 @@ import { defineCause, type Reason } from "../../cause.ts"
 import { alone, cardOf, fact, kubectl, type Evidence } from "../../evidence.ts"
 import { podKey } from "../../facts/pods.ts"
 import { cardText } from "../../phrases.ts"
-import { willEnd } from "../../root-causes.ts"
+import { lastingCause } from "../../root-causes.ts"
 import { bounded, controlledBy, isDeleting, keyOf, type DiagnosisContext, type Rule, type Subject } from "../../rule.ts"
 import { isActive, specEvidence, tooFewPods, unready, whyNotCreated } from "./missing-pods.ts"
 
@@ -75,7 +75,7 @@ function oldPodsInTheWay(subject: Subject, ctx: DiagnosisContext): readonly Reas
   return bounded(terminating, (pod) => {
     const about = { name, pod: pod.metadata.name, node: pod.spec.nodeName ?? "" }
     const reasons = ctx.blockersOf(podKey(pod))
-    if (willEnd(reasons)) return []
+    if (!lastingCause(reasons)) return []
     const evidence = (): Evidence => ({
       cards: [cardOf(pod)],
       rows: [

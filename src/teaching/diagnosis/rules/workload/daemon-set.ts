@@ -13,7 +13,9 @@ const leftOut = defineCause("not/not-eligible", {
     default: "{{name}} runs no Pod on {{node}}: it does not tolerate {{taints}}.",
     selector: "{{name}} runs no Pod on {{node}}: its Pod template does not select that node.",
   },
+  isInconclusive: true,
 })
+
 /**
  * A DaemonSet's missing and unready Pods. Even if it has none of those, it lists the nodes that run no Pod because the
  * Pod template does not select them or does not tolerate their taints.

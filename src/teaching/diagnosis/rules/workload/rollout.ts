@@ -6,7 +6,7 @@ import { cardText, type Words } from "../../phrases.ts"
 import { controlledBy, isDeleting, keyOf, sinceOf, type DiagnosisContext, type Rule, type Subject } from "../../rule.ts"
 import { creationCard } from "../cards.ts"
 import { controllerOutage } from "../node/components.ts"
-import { specEvidence } from "./missing-pods.ts"
+import { specEvidence, whyNotCreated } from "./missing-pods.ts"
 
 const paused = defineCause("not/paused", {
   text: "The rollout of {{name}} is paused. Continue it with kubectl rollout resume.",
@@ -104,7 +104,7 @@ function progress(subject: Subject, ctx: DiagnosisContext): readonly Reason[] {
         },
       ),
     )
-  if (!newest) return reasons
+  if (!newest) return [...reasons, ...(failureCard(object) ? whyNotCreated(subject, ctx) : [])]
   const desired = numberAt(object, "spec", "replicas")
   const about = {
     name,
