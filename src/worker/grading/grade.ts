@@ -255,7 +255,9 @@ function checkOutcome({ saved, claims }: Submitted, { whenSaved }: Replayed): re
   const hasGained = !isSameEngine && typeof claims?.points === "number" && claims.points < whenSaved.points
   if (claims && claims.points !== whenSaved.points && !hasGained) {
     const claimed = typeof claims.points === "number" ? claims.points : "no"
-    const excuse = isSameEngine ? "" : " (it was recorded with another version of Orrery)"
+    const stricter =
+      (saved.topology["profile"] ?? 1) === 1 ? "; up to 0.6.0, cluster profile 1 enforced fewer rules" : ""
+    const excuse = isSameEngine ? "" : ` (it was recorded with another version of Orrery${stricter})`
     warnings.push(`the file claims ${claimed} points, but its recording gives ${whenSaved.points}${excuse}`)
   }
   if (isSameEngine && (claims || saved.hash !== undefined) && saved.hash !== whenSaved.hash) warnings.push(otherHistory)

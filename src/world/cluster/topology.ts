@@ -159,7 +159,8 @@ export function readTopology(value: Json): Topology | { readonly error: string }
     return { error: "topology.setup: a manual setup in the cloud is not simulated" }
   if (read.prepared === false && (read.setup !== "manual" || read.profile < 3 || read.runtimes))
     return { error: "topology.prepared: false needs a manual setup of profile 3 or later, without runtimes" }
-  const invalid = problemOfDeclarations(read.images ?? [])
+  // Stored clusters of profile 1 may build on a tag that does not exist.
+  const invalid = problemOfDeclarations(read.images ?? [], read.profile === 1 ? "any tag" : "listed tags")
   if (invalid) return { error: `topology.images${invalid}` }
   const nodes = nodesPerZone === undefined ? read.nodes : nodesPerZone * read.zones
   if (read.repositories && (read.profile < 4 || !hasKubeadm || nodes === 0))

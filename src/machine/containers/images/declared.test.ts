@@ -24,6 +24,16 @@ expect ErrImagePull|ImagePullBackOff`
   expect(runCase(session, readTopology({ images: [shop] }) as Topology)).toEqual([])
 })
 
+it("runs a stored cluster of profile 1 whose image builds on a tag that does not exist @medium", () => {
+  const session = `
+$ kubectl run shop --image=example.com/shop:1.0
+run 30s
+$ kubectl exec shop -- redis-cli ping
+expect PONG`
+  const images = [{ name: shop.name, from: "redis:7.1" }]
+  expect(runCase(session, readTopology({ profile: 1, images }) as Topology)).toEqual([])
+})
+
 test.each([
   [[{ ...shop, from: "nginx:1.91" }], 'topology.images[0].from: "nginx:1.91" is not a simulated image'],
   [[{ ...shop, name: "My Shop" }], 'topology.images[0].name: "My Shop" is not a valid image name'],

@@ -62,10 +62,18 @@ export function findImage(reference: Reference, declarations: readonly DeclaredI
     const full = referenceOf(name)?.full ?? ""
     return full === reference.full || digestOf(full) === reference.digest
   })
-  const from = declared && referenceOf(declared.from)
-  const base = from && described(from)
-  if (declared && base?.type === "image") return { type: "image", image: build(base.image, declared), declared }
+  const base = declared && baseImage(declared.from, "any tag")
+  if (declared && base) return { type: "image", image: build(base, declared), declared }
   return described(reference) ?? (siblings.length > 0 ? { type: "no tag" } : undescribed(reference))
+}
+
+export type BaseTags = "listed tags" | "any tag"
+
+function baseImage(name: string, tags: BaseTags): Image | undefined {
+  const reference = referenceOf(name)
+  const found = reference && described(reference)
+  if (found?.type === "image") return found.image
+  return reference && tags === "any tag" ? entriesFor(reference.repository)[0] : undefined
 }
 
 function build(base: Image, declared: DeclaredImage): Image {
@@ -122,13 +130,12 @@ export function standIn(image: string, declarations: readonly DeclaredImage[] = 
  * The first error in a list of image declarations, prefixed with the declaration's index. Undefined if the list is
  * valid.
  */
-export function problemOfDeclarations(declarations: readonly DeclaredImage[]): string | undefined {
+export function problemOfDeclarations(declarations: readonly DeclaredImage[], tags: BaseTags): string | undefined {
   const names = declarations.map(({ name }) => referenceOf(name)?.full)
   for (const [index, { name, from }] of declarations.entries()) {
-    const base = referenceOf(from)
     if (names[index] === undefined) return `[${index}].name: "${name}" is not a valid image name`
     if (names.indexOf(names[index]) < index) return `[${index}].name: "${name}" is declared twice`
-    if (!base || described(base)?.type !== "image")
+    if (!baseImage(from, tags))
       return `[${index}].from: "${from}" is not a simulated image; use one such as busybox:1.37 or orrery.dev/server:1`
   }
   return undefined

@@ -13,7 +13,7 @@ export function budgetGate({ namespace, name, code }: AuditEntry, ctx: Diagnosis
   const sentence = words("budget-refuses", { name, context: wereSeveral ? "several" : "" })
   const stopped = { name: "budget", state: "stopped", word: String(code) } as const
   const cause = pod && evictionRefusal(pod, ctx)
-  return cause && (cause.key === severalBudgets.key) === wereSeveral
+  return cause && (cause.say === severalBudgets.key) === wereSeveral
     ? { ...stopped, sentences: [sentence], evidence: evidenceOf(cause) }
     : { ...stopped, sentences: [sentence, words("no-cause-now")] }
 }

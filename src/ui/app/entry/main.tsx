@@ -15,15 +15,20 @@ import { prepareForOffline } from "../../platform/offline/register.ts"
 import { showUncaughtErrors } from "../../platform/page-errors.ts"
 import { hasStoredData } from "../../platform/storage.ts"
 
+const migrationMillisMax = 10_000
+
 showUncaughtErrors()
 // Features read their stored data when they are imported.
-const migrated = hasStoredData
-  ? import("../saved-work/migrations/migrate-storage.ts").then(({ migrateStorage }) =>
-      migrateStorage().catch(reportError),
-    )
-  : Promise.resolve()
+const migrated = hasStoredData ? migrate() : Promise.resolve()
 if (isLive) void migrated.then(() => import("../live/start.tsx")).then(({ startLivePage }) => startLivePage())
 else void start()
+
+async function migrate(): Promise<void> {
+  const { migrateStorage } = await import("../saved-work/migrations/migrate-storage.ts")
+  // IndexedDB can hang. The page then starts anyway, and the next visit repeats the migrations.
+  const timeout = new Promise((resolve) => setTimeout(resolve, migrationMillisMax))
+  await Promise.race([migrateStorage().catch(reportError), timeout])
+}
 
 /** Starts the worker while the browser is still loading the page's code. */
 async function start(): Promise<void> {

@@ -81,6 +81,16 @@ test.each([{}, { here: { ...notStarted, cluster: "open" } }])(
   },
 )
 
+test("a start takes back the fields that an earlier release dropped from a lesson", async () => {
+  stored.clear()
+  const withLesson = (record: object) => JSON.stringify({ ...noProgress, journeys: { pods: record } })
+  stored.set(key, withLesson(notStarted))
+  stored.set("orrery.progress.backup/0", withLesson({ ...notStarted, openedAt: 5 }))
+  vi.resetModules()
+  await import("./progress.ts")
+  expect(JSON.parse(stored.get(key) ?? "").journeys.pods.openedAt).toBe(5)
+})
+
 test("a start takes back the progress that another release could not read", async () => {
   stored.clear()
   stored.set(key, JSON.stringify({ ...noProgress, journeys: { later: notStarted } }))

@@ -50,10 +50,17 @@ function save(progress: Progress): boolean {
   return isSaved
 }
 
+/** Releases up to 0.4.0 kept a lesson's entry, but without the fields that they did not know. */
+function withBackup(own: Progress, backup: Progress): Progress {
+  const merged = mergeProgress(own, backup)
+  const lessons = Object.entries(merged.journeys).map(([id, lesson]) => [id, { ...backup.journeys[id], ...lesson }])
+  return { ...merged, journeys: Object.fromEntries(lessons) }
+}
+
 /** Adds the progress that another release backed up because it could not read it, and that this one can read. */
 function withBackups(own: Progress): Progress {
   const names = storage.keys(backupPrefix).filter((name) => isFullyReadable(storage.getItem(name) ?? ""))
-  const merged = names.map(progressAt).reduce(mergeProgress, own)
+  const merged = names.map(progressAt).reduce(withBackup, own)
   if (names.length > 0 && save(merged)) for (const name of names) storage.removeItem(name)
   return merged
 }

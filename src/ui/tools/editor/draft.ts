@@ -3,11 +3,11 @@ import { useStore } from "zustand"
 import { createStore, type StoreApi } from "zustand/vanilla"
 import type { Checked, EditorChoice } from "../../../worker/protocol/protocol.ts"
 import type { CommandResult } from "../../cluster/engine/pending-requests.ts"
-import type { LimitExceeded } from "./limits.ts"
-import type { Mark } from "./marks.ts"
-import sample from "../../../../lessons/examples/web.yaml?raw"
 import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { isEdited, type FileTab } from "./files/tab.ts"
+import type { LimitExceeded } from "./limits.ts"
+import type { Mark } from "./marks.ts"
+import { isPlaceholder } from "./sample.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {
@@ -221,9 +221,6 @@ export function restorePreviousText(): void {
   dismissApplied()
   draft.setState(({ tabs }) => ({ tabs: tabs.filter((tab) => !(isCopy(tab) && tab.text === before)) }))
 }
-
-/** Whether a scratch text holds nothing that the user wrote. */
-export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample
 
 /** Points a tab, with its unsaved changes, at another file, unless that file has a tab of its own. */
 export function moveTab(from: string, to: string): void {

@@ -58,7 +58,7 @@ function mismatch(service: Service, ctx: DiagnosisContext): Reason {
       evidence: () => namespaceMismatch(service, elsewhere),
     })
   const near = closest && { ...about, context: "nearest", pod: closest.object.metadata.name, labels: closest.labels }
-  const labels = closest?.labels ?? valuesInUse(selector, podsIn(ctx, namespace))
+  const labels = closest?.isWeak === false ? closest.labels : valuesInUse(selector, podsIn(ctx, namespace))
   return selectsNothing(near ?? about, serviceKey(service), {
     card: labels === "" ? noMatchCard(about) : nearMatchCard({ ...about, labels }),
     evidence: () => selectorEvidence(service, closest?.object, ctx),

@@ -16,10 +16,11 @@ export async function migrateStorage(): Promise<void> {
   const found = await Promise.all(Object.values(progressAt().journeys).map(({ cluster }) => store.find(cluster)))
 
   // Nothing is awaited between reading localStorage and writing it, because another tab may change it.
+  const storedSettings = hostStorage.getJson("settings")
   const before: StoredWork = {
     progress: progressAt(),
     clusters: found.filter((cluster) => cluster !== undefined),
-    settings: [hostStorage.getJson("settings")].find(isObject) ?? {},
+    settings: isObject(storedSettings) ? storedSettings : {},
     editor: new StoredText(sandboxActivity, "").initial,
     editors: [],
   }
@@ -28,6 +29,7 @@ export async function migrateStorage(): Promise<void> {
   if (settings !== before.settings) hostStorage.setItem("settings", JSON.stringify(settings))
   for (const { activity, scratch, tabs } of editors) {
     const stored = new StoredText(activity, "")
+    // An earlier visit may have been interrupted between the text and the tabs.
     const own = stored.initial
     if (!stored.save({ scratch: own.scratch || scratch, tabs: own.tabs.length > 0 ? own.tabs : tabs })) return
   }

@@ -13,18 +13,11 @@ import {
 } from "../../../cluster/saving/cluster-store.ts"
 import { withLock } from "../../../cluster/saving/tab-lock.ts"
 import { progressAt, putLessons } from "../../../learning/course/stored-progress.ts"
-import { databaseIn } from "../../../platform/database.ts"
-import { del, entries, get, keys, setMany } from "../../../platform/key-value.ts"
-import {
-  builtinOnlyKey,
-  hostStorage,
-  scope,
-  siteScope,
-  storage,
-  tabStorage,
-  unscopedKeys,
-} from "../../../platform/storage.ts"
+import { del, get, keys } from "../../../platform/key-value.ts"
+import { tabStorage } from "../../../platform/storage.ts"
+import { isPlaceholder } from "../../../tools/editor/sample.ts"
 import type { BackupContents } from "../backup/format.ts"
+import { inheritSharedScope } from "./shared-scope.ts"
 
 /** The part of a backup, or of the browser's storage, that migrations can change. */
 export type StoredWork = Pick<BackupContents, "progress" | "clusters" | "settings" | "editor" | "editors">
@@ -38,32 +31,7 @@ interface Migration {
 
 export const migrations: readonly Migration[] = [
   // 1. Up to 0.2.0, all courses shared one scope. Nothing says whose work is in it, so each course starts with a copy.
-  // The keys `uninherited` and `inherits/…` say what is left to copy, to every release since 0.3.0.
-  {
-    async move() {
-      if (scope === "" || scope !== siteScope) return
-      const [shared, databases] = [unscopedKeys(), { clusters: "orrery", imports: "orrery-imports" }]
-      const hasOwnWork = storage.getItem("uninherited") !== null || storage.keys("progress").length > 0
-      if (!hasOwnWork && shared.length > 0 && !shared.includes(builtinOnlyKey)) {
-        const isBegun = Object.keys(databases).every((store) => storage.setItem(`inherits/${store}`, "yes"))
-        if (isBegun) storage.setItem("uninherited", JSON.stringify(shared))
-      }
-      const listed = [storage.getJson("uninherited") ?? []].flat()
-      const lacking = shared.filter((key) => listed.includes(key) && storage.getItem(key) === null)
-      // If storage runs out, editor texts are left for the next visit before progress is.
-      const ordered = new Set([...lacking.filter((key) => /^(progress|student)/.test(key)), ...lacking])
-      const left = [...ordered].filter((key) => !storage.setItem(key, hostStorage.getItem(key) ?? ""))
-      if (listed.length > 0) storage.setItem("uninherited", JSON.stringify(left))
-      for (const [store, name] of Object.entries(databases)) {
-        if (storage.getItem(`inherits/${store}`) === null) continue
-        const own = databaseIn(scope, name, store)
-        const [all, present] = [await entries(databaseIn("", name, store)), new Set(await keys(own))]
-        const added = all.filter(([key]) => !present.has(key))
-        await setMany(added, own)
-        storage.removeItem(`inherits/${store}`)
-      }
-    },
-  },
+  { move: inheritSharedScope },
   // 2. The first release kept progress under another key. Adds the lessons that have not been opened since.
   {
     async move() {
@@ -100,7 +68,7 @@ export const migrations: readonly Migration[] = [
         const activity = lessonActivity(lesson)
         changed.clusters[index] = { ...cluster, activity }
         if (record?.doneAt === undefined && !editors.some((each) => each.activity === activity))
-          changed.editors.push({ ...editor, activity })
+          changed.editors.push({ ...editor, scratch: isPlaceholder(editor.scratch) ? "" : editor.scratch, activity })
       }
       return changed
     },
