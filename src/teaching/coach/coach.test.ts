@@ -646,6 +646,10 @@ test.for([
     `kubectl run slow --image=nginx --command --overrides='{"spec":{"containers":[{"name":"slow","image":"nginx","command":["sh","-c","sleep 200; nginx -g \\"daemon off;\\""],"readinessProbe":{"httpGet":{"port":80}}}]}}' -- true; sleep 90`,
     "kubectl wait --for=condition=Ready pod slow",
   ],
+  [
+    `kubectl run late --image=nginx --overrides='{"spec":{"containers":[{"name":"late","image":"nginx","envFrom":[{"configMapRef":{"name":"late"}}]}]}}'; sleep 20; kubectl create configmap late`,
+    "kubectl wait --for=condition=Ready pod late",
+  ],
   ["true", "kubectl rollout status daemonset kube-proxy -n kube-system"],
 ])("after %s, `%s` may still finish, so it is not called blocked @medium", ([setUp = "", line = ""]) => {
   const cluster = base.fork()

@@ -8,6 +8,8 @@ import type { Values, Words } from "./phrases.ts"
 export interface ErrorDefinition<Case> extends Omit<Definition, "card"> {
   /** Its named groups become values, beside those of the symptom. */
   readonly pattern: RegExp
+  /** A further condition, on the cluster as it is now. */
+  readonly when?: (about: Values, it: Case) => boolean
   /** By default, these two are the symptom's. */
   readonly card?: (about: Values, it: Case) => Words | undefined
   readonly evidence?: (it: Case, about: Values) => Evidence | undefined
@@ -24,7 +26,7 @@ const quotations = ["reason", "message", "probe", "error"]
 
 export function defineError<Case = unknown>(
   key: string,
-  { pattern, card, evidence, ...definition }: ErrorDefinition<Case>,
+  { pattern, when, card, evidence, ...definition }: ErrorDefinition<Case>,
 ): KnownError<Case> {
   const cause = defineCause(key, definition)
   function read(symptom: Reason, it: Case): Reason | undefined {
@@ -34,9 +36,10 @@ export function defineError<Case = unknown>(
     const { context: _context, count: _count, ...values } = symptom.about
     const groups = Object.entries<string | undefined>(match.groups ?? {}).filter(([, value]) => value !== undefined)
     const about: Values = { ...values, ...(Object.fromEntries(groups) as Values) }
+    if (when && !when(about, it)) return undefined
     const meaning = cause(about, symptom.subject, {
       since: symptom.since,
-      isWaiting: symptom.isWaiting,
+      isWaiting: definition.isWaiting ?? symptom.isWaiting,
       isInconclusive: symptom.isInconclusive,
       card: card?.(about, it) ?? symptom.card,
       evidence: () => evidence?.(it, about),

@@ -92,6 +92,7 @@ export interface EventSummary {
   readonly reason: string
   readonly message: string
   readonly count: number
+  readonly first: string
   readonly last: string
   /** The container that it is about; "" if it is about the whole object. */
   readonly container: string
@@ -108,6 +109,7 @@ export function eventsOf(
       reason: textAt(event, "reason"),
       message: textAt(event, "message"),
       count: Number(event["count"] ?? 1),
+      first: textAt(event, "firstTimestamp") || textAt(event, "eventTime"),
       last: textAt(event, "lastTimestamp") || textAt(event, "eventTime"),
       container: /\{(.*)\}/.exec(textAt(event, "involvedObject", "fieldPath"))?.[1] ?? "",
     }))

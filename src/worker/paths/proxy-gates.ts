@@ -49,9 +49,10 @@ const unmetIn = (rule: RouteRule, decision: ProxyDecision): readonly MatchCondit
 
 function conditionRow({ type, name, required, sent, isMet }: MatchCondition): Row {
   const label = words("condition", { context: type, name })
-  // A value that is not the one asked for may be a credential.
-  const shown = /auth|cookie|token|key|secret/i.test(name) && sent ? words("another-value") : sent
-  return pair(fact(label, isMet ? required : shown), fact(label, required), isMet)
+  // The value that was sent may be a credential.
+  const isHidden = sent && /auth|cookie|token|key|secret/i.test(name)
+  const shown = isHidden ? (isMet ? required : words("another-value")) : sent
+  return pair(fact(label, shown), fact(label, required), isMet)
 }
 
 function comparison(rule: RouteRule, others: readonly RouteRule[], decision: ProxyDecision): Evidence {
@@ -71,7 +72,7 @@ function comparison(rule: RouteRule, others: readonly RouteRule[], decision: Pro
     rows: [
       pair(fact("host", host), fact("host", rule.host || words("any")), isHost),
       pair(fact("path", path), fact("path", isPath ? rule.path : listed(paths)), isPath),
-      ...conditionsIn(rule, decision).map(conditionRow),
+      ...(isPath ? conditionsIn(rule, decision).map(conditionRow) : []),
     ],
     field: fieldOf(rule.route, isHost ? (conditionField ?? pathField) : rule.fields.host),
     command: describe(rule.route),

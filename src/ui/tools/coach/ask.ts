@@ -12,7 +12,8 @@ import { settings } from "../../view-state/settings.ts"
 import { coachStore, dismissNote, clearAdvice, showGap, showNote } from "./store.ts"
 
 /** When a command that still runs is looked at, and when the effects of one that has ended are. */
-const delaysMillis = { running: [700], waiting: [4_000], settled: [4_000, 10_000] } as const
+const delaysMillis = { running: [700], settled: [4_000, 10_000] } as const
+const waitingMillis = 4_000
 /** A command that starts this soon after another has ended was pasted with it. */
 const sameBatchMillis = 100
 /** How long the page must rest in the past, so that dragging the playhead asks nothing. */
@@ -67,10 +68,17 @@ async function ask(place: string | undefined, command: CommandReport | undefined
   // The editor's list of problems shows the same hints.
   const { marks } = activeDraft.getState().store.getState()
   if (place === "editor" && advice && marks.some(({ hint }) => hint === advice.text)) return
+  if (about === "waiting" && command?.phase === "waiting" && !isNews(advice?.text)) return
   about = command?.phase ?? "past"
   // A command that does not exist may have been meant to change something.
   const isAboutAttempt = isAttempt || /unknown command|command not found/.test(command?.output ?? "")
   showNote(advice && { ...advice, place, host: command?.host, isAboutAttempt })
+}
+
+/** A note that was dismissed stays away, and one that is unchanged is not announced again. */
+function isNews(text: string | undefined): boolean {
+  const { note } = coachStore.getState()
+  return note !== undefined && note.text !== text
 }
 
 function cancelTimers(): void {
@@ -91,6 +99,16 @@ function askLater(place: string, phase: keyof typeof delaysMillis, report: () =>
   delaysMillis[phase].forEach(schedule)
 }
 
+/** A wait can become blocked, or the reverse, so the coach is asked again for as long as its note is shown. */
+function followWait(place: string, report: () => CommandReport, isFirst = true): void {
+  const askNow = (): void => {
+    if (!isFirst && (about !== "waiting" || !coachStore.getState().note)) return
+    void ask(place, { ...report(), phase: "waiting" })
+    followWait(place, report, false)
+  }
+  timers.push(setTimeout(askNow, waitingMillis))
+}
+
 /** Removes the note, and drops the questions that are still to come. */
 export function forget(): void {
   action++
@@ -104,14 +122,14 @@ export function commandStarted(place: string, report: () => CommandReport): void
   if (performance.now() - endedAtMillis > sameBatchMillis) forget()
   cancelTimers()
   askLater(place, "running", report)
-  askLater(place, "waiting", report)
+  followWait(place, report)
 }
 
 /** The learner has entered a line for a running command. */
 export function lineTyped(place: string, report: () => CommandReport): void {
   forget()
   askLater(place, "running", report)
-  askLater(place, "waiting", report)
+  followWait(place, report)
 }
 
 /** Pass no report if the learner interrupted the command, or it opened a prompt or an editor. */

@@ -16,7 +16,7 @@ import { failedPod } from "./failed-pod.ts"
 import { imageEvidence } from "./image.ts"
 import { lostNode } from "./lost-node.ts"
 import { beingKilled } from "./probes.ts"
-import { missingVolumeSource } from "./sources.ts"
+import { volumeSourceErrors } from "./sources.ts"
 import { volumeEvidence } from "./volumes.ts"
 
 const readinessGate = defineCause("not/readiness-gate", {
@@ -101,7 +101,7 @@ function setUp(it: PodCase, subject: Subject): Reason {
       pulling || hasSandbox(pod) ? { gate: "image", evidence: () => imageEvidence(it) } : { gate: setUpGate(pod) }
     return starting({ ...about, ...pulling }, subject.key, { since, ...onPath })
   }
-  const { message, count } = last
+  const { message, count, first } = last
   const details: Details = /sandbox/i.test(message)
     ? sandboxFailure(it, message)
     : {
@@ -109,8 +109,8 @@ function setUp(it: PodCase, subject: Subject): Reason {
         card: missingClaimCard(it),
         evidence: () => volumeEvidence(it, message) ?? errorEvidence(it, message),
       }
-  const symptom = setUpFails({ ...about, message, count }, subject.key, { since, ...details })
-  return withMeaning(symptom, [missingVolumeSource], it)
+  const symptom = setUpFails({ ...about, message, count }, subject.key, { since: sinceOf(it.ctx, first), ...details })
+  return withMeaning(symptom, volumeSourceErrors, it)
 }
 
 /** The scheduler would have noticed, so this is a Pod that names its own node. */

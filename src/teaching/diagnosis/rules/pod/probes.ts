@@ -88,7 +88,7 @@ export function unreadyContainer(it: PodCase): readonly Reason[] {
   const failure = lastFailure(it, type)
   const about = { name: pod.metadata.name, container: container.name, probe: type }
   const details = {
-    since: sinceOf(ctx, failure?.last ?? "", status?.state?.running?.startedAt ?? ""),
+    since: sinceOf(ctx, failure?.first ?? "", status?.state?.running?.startedAt ?? ""),
     evidence: () => probeEvidence(it, `${type}Probe`, failure ? { output: failure.message } : "due"),
   }
   if (!failure) return container[`${type}Probe`] ? [probeDue(about, podKey(pod), details)] : []

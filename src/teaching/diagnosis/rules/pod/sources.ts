@@ -103,9 +103,7 @@ const besideStandInCard = cardText(
 )
 
 /** It names a stand-in whose real program might have created the object. */
-function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words | undefined {
-  // The error stays until the kubelet tries again.
-  if (ctx.object(`${kind}s/${pod.metadata.namespace}/${source}`)) return undefined
+function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words {
   const about = { kind: kind === "secret" ? "Secret" : "ConfigMap", name: source }
   const image = possibleWriter(podsIn(ctx, pod.metadata.namespace))
   return image ? besideStandInCard({ ...about, image }) : notFoundCard(about)
@@ -118,9 +116,21 @@ const missingSource: ErrorDefinition<PodCase> = {
   card: missingSourceCard,
 }
 
-export const missingVolumeSource: KnownError<PodCase> = defineError("cause/missing-source", missingSource)
+/** The error stays in the Pod's status until the kubelet tries again. */
+const createdSource = defineError<PodCase>("cause/created-source", {
+  pattern: missingSource.pattern,
+  when: ({ kind, source }, { pod, ctx }) => ctx.object(`${kind}s/${pod.metadata.namespace}/${source}`) !== undefined,
+  text: "The {{kind}} {{source}} exists now. {{name}} starts when the kubelet tries again.",
+  isWaiting: true,
+})
+
+export const volumeSourceErrors: readonly KnownError<PodCase>[] = [
+  createdSource,
+  defineError("cause/missing-source", missingSource),
+]
 
 export const environmentErrors: readonly KnownError<PodCase>[] = [
+  createdSource,
   defineError("cause/missing-source", { ...missingSource, gate: "environment", evidence: environmentEvidence }),
   defineError("cause/missing-key", {
     pattern: /couldn't find key (?<entry>\S+) in (?<kind>\w+) (?<source>\S+)/,
