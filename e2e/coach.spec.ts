@@ -33,3 +33,15 @@ test("the coach explains a rejected file, and can be turned off @long", async ({
   await page.getByTestId("coach-setting").click()
   await expect(page.getByTestId("problem-hint")).toBeHidden()
 })
+
+test("the coach withdraws Speed up once a wait turns out to be blocked @slow", async ({ page, terminal }) => {
+  const probe = "readinessProbe: {httpGet: {path: /healthz, port: 80}}"
+  await terminal.run("kubectl create deployment web --image=nginx")
+  await terminal.run(
+    `kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx, ${probe}}]}}}'`,
+  )
+  await terminal.submit("kubectl rollout status deployment web")
+  await page.getByTestId("coach").getByRole("button", { name: "Speed up" }).click()
+  await expect(page.getByTestId("coach-text")).toContainText(/blocked.*answers with 404/, { timeout: 30_000 })
+  await expect(page.getByRole("button", { name: "Speed up" })).toBeHidden()
+})

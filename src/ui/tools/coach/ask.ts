@@ -1,7 +1,7 @@
 // Decides when to ask the coach. Every question follows something that the learner did, so an idle page asks none.
 import type { CommandReport, LessonReport } from "../../../worker/protocol/coach.ts"
 import { activeDraft, leaveDraft, setDraftWork, draft, type Draft } from "../editor/draft.ts"
-import { isPlaceholder } from "../editor/sample.ts"
+import { isPlaceholder } from "../editor/placeholder.ts"
 import { isManifest } from "../editor/draft-kind.ts"
 import { unsavedPaths } from "../editor/files/copies.ts"
 import { askCoach } from "../../cluster/engine/connection.ts"

@@ -7,7 +7,7 @@ import { isCopy, scratchPath, withCopy } from "./files/copies.ts"
 import { isEdited, type FileTab } from "./files/tab.ts"
 import type { LimitExceeded } from "./limits.ts"
 import type { Mark } from "./marks.ts"
-import { isPlaceholder } from "./sample.ts"
+import { isPlaceholder } from "./placeholder.ts"
 
 /** The editor's text and its validation state. */
 export interface Draft {

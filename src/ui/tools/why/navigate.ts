@@ -1,15 +1,9 @@
-import { create } from "zustand"
-import { seconds, type Micros } from "../../../core/base/time.ts"
+import type { Micros } from "../../../core/base/time.ts"
 import { selectionIdOf } from "../../cluster/engine/selection-id.ts"
 import { seek } from "../../cluster/engine/connection.ts"
-import { world } from "../../cluster/engine/world.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { moveSelection } from "../../view-state/settings.ts"
-
-/** Set while the reader visits the moment of a cause, so that the explanation which led there stays as it is. */
-export const useCauseVisit = create(() => ({ isVisiting: false }))
-
-export const setVisiting = (isVisiting: boolean): void => useCauseVisit.setState({ isVisiting })
+import { visit } from "./cause-visit.ts"
 
 /**
  * Selects the object or machine that a sentence of a "Why?" explanation is about in the diagram, keeping the
@@ -29,21 +23,4 @@ export function goToCause(at: Micros | undefined, subject: string): void {
   if (at === undefined || isLive) return
   visit(at)
   seek(at)
-}
-
-let stopWatching: (() => void) | undefined
-
-/** The visit ends when the cluster leaves that moment again. */
-function visit(at: Micros): void {
-  let hasArrived = false
-  stopWatching?.()
-  setVisiting(true)
-  stopWatching = world.subscribe(({ now }) => {
-    const isThere = Math.abs(now - at) < seconds(1)
-    if (hasArrived && !isThere) {
-      stopWatching?.()
-      setVisiting(false)
-    }
-    hasArrived ||= isThere
-  })
 }

@@ -3,7 +3,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { setVisiting, useCauseVisit } from "./navigate.ts"
+import { setVisiting, useCauseVisit } from "./cause-visit.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably

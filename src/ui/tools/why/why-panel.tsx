@@ -14,7 +14,7 @@ import { useExplanation } from "./use-explanation.ts"
 import { useObjectPath } from "./use-object-path.ts"
 import { endOf, leadingTrack, type Path } from "../../../worker/protocol/path.ts"
 import { closeWhy } from "../../view-state/settings.ts"
-import { useCauseVisit } from "./navigate.ts"
+import { useCauseVisit } from "./cause-visit.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {

@@ -1,7 +1,7 @@
 import { withClusterIds } from "../../../../teaching/lessons/progress.ts"
 import { restoreDrafts } from "../../../instructor/builder/draft-store.ts"
 import { restoreImports } from "../../../learning/course/library.ts"
-import { isPlaceholder } from "../../../tools/editor/sample.ts"
+import { isPlaceholder } from "../../../tools/editor/placeholder.ts"
 import { updateEditorText } from "../../../tools/editor/keep-draft.ts"
 import { restoreKeptText } from "../../../tools/editor/kept-text.ts"
 import { sandboxActivity } from "../../../cluster/saving/cluster-store.ts"

@@ -15,7 +15,7 @@ import { withLock } from "../../../cluster/saving/tab-lock.ts"
 import { progressAt, putLessons } from "../../../learning/course/stored-progress.ts"
 import { del, get, keys } from "../../../platform/key-value.ts"
 import { tabStorage } from "../../../platform/storage.ts"
-import { isPlaceholder } from "../../../tools/editor/sample.ts"
+import { isPlaceholder } from "../../../tools/editor/placeholder.ts"
 import type { BackupContents } from "../backup/format.ts"
 import { inheritSharedScope } from "./shared-scope.ts"
 

@@ -1,6 +1,4 @@
 import sample from "../../../../lessons/examples/web.yaml?raw"
 
-export { sample }
-
 /** Whether a scratch text holds nothing that the user wrote. */
 export const isPlaceholder = (scratch: string): boolean => scratch.trim() === "" || scratch === sample
