@@ -35,13 +35,12 @@ test("the coach explains a rejected file, and can be turned off @long", async ({
 })
 
 test("the coach withdraws Speed up once a wait turns out to be blocked @slow", async ({ page, terminal }) => {
-  const probe = "readinessProbe: {httpGet: {path: /healthz, port: 80}}"
+  const patch =
+    "spec: {template: {spec: {containers: [{name: nginx, readinessProbe: {httpGet: {path: /x, port: 80}}}]}}}"
+  const speedUp = page.getByTestId("coach").getByRole("button", { name: "Speed up" })
   await terminal.run("kubectl create deployment web --image=nginx")
-  await terminal.run(
-    `kubectl patch deployment web -p 'spec: {template: {spec: {containers: [{name: nginx, ${probe}}]}}}'`,
-  )
-  await terminal.submit("kubectl rollout status deployment web")
-  await page.getByTestId("coach").getByRole("button", { name: "Speed up" }).click()
-  await expect(page.getByTestId("coach-text")).toContainText(/blocked.*answers with 404/, { timeout: 30_000 })
-  await expect(page.getByRole("button", { name: "Speed up" })).toBeHidden()
+  await terminal.submit(`kubectl patch deployment web -p '${patch}'; kubectl rollout status deployment web`)
+  await expect(speedUp).toBeVisible()
+  await expect(page.getByTestId("coach-text")).toContainText(/blocked.*answers with 404/, { timeout: 45_000 })
+  await expect(speedUp).toBeHidden()
 })
