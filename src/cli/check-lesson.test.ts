@@ -77,7 +77,7 @@ test.each([
   ["cat /missing", "true", 1, "succeeds, but is marked `fails`"],
   ["title: Demo", "title: {{ x }}", 2, "lesson.md:3: the front matter is not valid YAML: put quotes"],
   ["(dot.svg)", "(https://example.com/dot.svg)", 2, "must be a file in the lesson's folder"],
-])("the check fails when %s becomes %s", (right, wrong, exit, message) => {
+])("the check fails when %s becomes %s @medium", (right, wrong, exit, message) => {
   expect(check(text.replace(right, wrong))).toEqual({ exit, output: expect.stringContaining(message) })
 })
 

@@ -154,6 +154,7 @@ const event = (about: string, reason: string, message: string, lastTimestamp: st
   involvedObject: { uid: `uid-${about}` },
   reason,
   message,
+  firstTimestamp: count > 1 ? at("00:40") : lastTimestamp,
   lastTimestamp,
   count,
 })
@@ -414,7 +415,7 @@ const bound: readonly Case[] = [
       ],
     },
     [
-      "598 s: Container nginx is running, but its readiness probe has failed 57 times: Readiness probe failed: HTTP probe failed with statuscode: 404",
+      "40 s: Container nginx is running, but its readiness probe has failed 57 times: Readiness probe failed: HTTP probe failed with statuscode: 404",
     ],
   ],
   [
@@ -478,7 +479,7 @@ const bound: readonly Case[] = [
       ],
     },
     [
-      '590 s: The kubelet on node-1 cannot start web-1 after 6 attempts: MountVolume.SetUp failed for volume "settings" : configmap "settings" not found',
+      '40 s: The kubelet on node-1 cannot start web-1 after 6 attempts: MountVolume.SetUp failed for volume "settings" : configmap "settings" not found',
     ],
   ],
   [

@@ -163,7 +163,7 @@ function runPlan({ seed, steps }: { seed: number; steps: readonly Step[] }): Fau
   return faultRun
 }
 
-test("after kills, hangs and crashes, every acknowledged write exists once and no unsynced write exists", async () => {
+test("after kills, hangs and crashes, every acknowledged write exists once and no unsynced write exists @medium", async () => {
   await fc.assert(
     fc.property(plans, (plan) => {
       const faultRun = runPlan(plan)

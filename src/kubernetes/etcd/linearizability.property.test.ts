@@ -130,7 +130,7 @@ function operationOf({ start, expects, writes }: Call, got: { at: number; value:
   return { start, end: got.at, ...(read ? { sees: (read.kvs[0]?.value ?? null) as number | null } : effect) }
 }
 
-test("reads, writes and swaps are linearizable under crashes, partitions and membership changes", async () => {
+test("reads, writes and swaps are linearizable under crashes, partitions and membership changes @medium", async () => {
   const reached = { answered: 0, promotions: 0, addedVoters: 0, removals: 0 }
   await fc.assert(
     fc.property(plans, (plan) => {

@@ -48,7 +48,7 @@ interface SentRequest {
   readonly value: number
 }
 
-test("under any faults, there is one leader per term, no acknowledged write is lost and no read is stale", async () => {
+test("under any faults, there is one leader per term, no acknowledged write is lost and no read is stale @medium", async () => {
   await fc.assert(
     fc.property(plans, ({ seed, fsync, members, steps }) => {
       const leaders = new Map<number, string>()

@@ -275,8 +275,8 @@ async function beginStart(kind: Kind) {
 
 const cases = kinds.flatMap((kind) =>
   Object.keys(interruptions).map((way) => {
-    const isQuick = kind === "exam" && ["a reload", "a damaged link"].includes(way)
-    return { kind, way, tier: isQuick ? "" : " @slow" }
+    const isMedium = kind === "exam" && ["a reload", "a damaged link"].includes(way)
+    return { kind, way, tier: isMedium ? " @medium" : " @slow" }
   }),
 )
 
