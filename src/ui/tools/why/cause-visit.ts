@@ -1,11 +1,11 @@
-import { create } from "zustand"
+import { createStore } from "zustand/vanilla"
 import { seconds, type Micros } from "../../../core/base/time.ts"
 import { world } from "../../cluster/engine/world.ts"
 
 /** Set while the reader visits the moment of a cause, so that the explanation which led there stays as it is. */
-export const useCauseVisit = create(() => ({ isVisiting: false }))
+export const causeVisit = createStore(() => ({ isVisiting: false }))
 
-export const setVisiting = (isVisiting: boolean): void => useCauseVisit.setState({ isVisiting })
+export const setVisiting = (isVisiting: boolean): void => causeVisit.setState({ isVisiting })
 
 let stopWatching: (() => void) | undefined
 

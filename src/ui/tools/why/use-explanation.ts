@@ -1,9 +1,10 @@
 import { useEffect, useState } from "react"
+import { useStore } from "zustand"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Question, Explanation } from "../../../teaching/why/contract.ts"
 import { why } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { setVisiting, useCauseVisit } from "./cause-visit.ts"
+import { setVisiting, causeVisit } from "./cause-visit.ts"
 
 /**
  * After `slowMillis` without an answer, a loading message appears. After `verySlowMillis`, the engine is presumably
@@ -60,7 +61,7 @@ export function useExplanation(question: Question, stage: string): ExplanationSt
     // oxlint-disable-next-line react/exhaustive-deps -- a new question remounts this component through its key
   }, [asking, branch])
   const again = (): void => setAsking((count) => count + 1)
-  const isVisiting = useCauseVisit((visit) => visit.isVisiting)
+  const isVisiting = useStore(causeVisit, (visit) => visit.isVisiting)
   const isRewound = useWorld(({ now }) => now < answer.askedAt) && question.type !== "event"
   const [seen, setSeen] = useState<{ readonly stage: string; readonly rewoundFrom?: Micros }>({ stage })
   const isOutdated = (seen.stage !== stage && seen.stage !== "") || (isRewound && seen.rewoundFrom !== answer.askedAt)

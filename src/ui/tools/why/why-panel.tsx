@@ -1,5 +1,6 @@
 import { ArrowLeft, CircleHelp, RotateCw } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
+import { useStore } from "zustand"
 import { lineText, textOf } from "../../../messages/format.ts"
 import type { Explanation } from "../../../teaching/why/contract.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
@@ -14,7 +15,7 @@ import { useExplanation } from "./use-explanation.ts"
 import { useObjectPath } from "./use-object-path.ts"
 import { endOf, leadingTrack, type Path } from "../../../worker/protocol/path.ts"
 import { closeWhy } from "../../view-state/settings.ts"
-import { useCauseVisit } from "./cause-visit.ts"
+import { causeVisit } from "./cause-visit.ts"
 
 /** The explanation for a question, shown in place of the inspector. */
 export function WhyPanel({ asked }: { readonly asked: WhyQuestion | "nothing" }) {
@@ -65,7 +66,7 @@ function Answer({ asked }: { readonly asked: WhyQuestion }) {
   const { question } = asked
   // It needs no replay, so it is there before the chains of causes.
   const path = useObjectPath(question.type === "object" ? question.key : undefined)
-  const isVisiting = useCauseVisit((visit) => visit.isVisiting)
+  const isVisiting = useStore(causeVisit, (visit) => visit.isVisiting)
   return (
     <>
       {path && !isVisiting && (
