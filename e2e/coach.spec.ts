@@ -34,13 +34,14 @@ test("the coach explains a rejected file, and can be turned off @long", async ({
   await expect(page.getByTestId("problem-hint")).toBeHidden()
 })
 
-test("the coach withdraws Speed up once a wait turns out to be blocked @slow", async ({ page, terminal }) => {
+test("the coach withdraws Speed up once a wait turns out to be blocked @slow", async ({ page, cluster, terminal }) => {
   const patch =
     "spec: {template: {spec: {containers: [{name: nginx, readinessProbe: {httpGet: {path: /x, port: 80}}}]}}}"
   const speedUp = page.getByTestId("coach").getByRole("button", { name: "Speed up" })
   await terminal.run("kubectl create deployment web --image=nginx")
   await terminal.submit(`kubectl patch deployment web -p '${patch}'; kubectl rollout status deployment web`)
   await expect(speedUp).toBeVisible()
-  await expect(page.getByTestId("coach-text")).toContainText(/blocked.*answers with 404/, { timeout: 45_000 })
+  await cluster.advance(40)
+  await expect(page.getByTestId("coach-text")).toContainText(/blocked.*answers with 404/)
   await expect(speedUp).toBeHidden()
 })

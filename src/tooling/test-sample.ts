@@ -27,7 +27,7 @@ export const alwaysSampled: readonly string[] = [
 ]
 
 /** The duration of a sample's other files. Two workers take half. */
-export const budgetSeconds = 300
+export const budgetSeconds = 180
 /** How much of it the tests of recent changes may take. */
 const changesShare = 2 / 3
 
