@@ -47,6 +47,8 @@ export interface Profile {
   readonly randomArrivals?: true
   /** Whether lookups ask for AAAA records as well as A records. */
   readonly asksForAaaa?: true
+  /** Whether stand-ins call the addresses that their containers are given. */
+  readonly standInCalls?: true
   /** Whether all objects draw their generated names from one random stream: see `Setup.sharedStreams`. */
   readonly sharedStreams?: true
   /** Whether the etcd of several control planes starts with data: see `etcd/seeded.ts`. */
@@ -110,8 +112,10 @@ const profile6: Profile = {
   asksForAaaa: true,
 }
 
+const profile7: Profile = { ...profile6, standInCalls: true }
+
 /** A profile is kept for ever, so add one only for a change that would alter a released one. */
-const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4, profile5, profile6]
+const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4, profile5, profile6, profile7]
 
 /** The profile that a topology names. */
 export function profileOf({ profile }: Pick<Topology, "profile">): Profile {
