@@ -2,6 +2,7 @@
 export const example = {
   web: "Deployment and Service: three web servers",
   shop: "Shop: web, API, cache and database",
+  cinema: "Cinema: nine workloads that call each other",
   "shop-ingress": "Shop: Ingress",
   "config-map-env": "ConfigMap as environment variables",
   "config-map-volume": "ConfigMap as a volume",

@@ -33,6 +33,19 @@ const letters = (word: string): string => word.toLowerCase().split("").toSorted(
 export const hasSwappedLetters = (typed: string, meant: string): boolean =>
   isNear(typed, meant) && letters(typed) === letters(meant)
 
+/**
+ * Whether two different names can only have been meant to be one, such as "mysql-secret" and "mysql_secrets". Names that
+ * differ in a digit or in a short word, such as "db-ro" and "db-rw", are usually both real.
+ */
+export function isTypoOf(used: string, existing: string): boolean {
+  const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]|s\b/g, "")
+  if (used === existing) return false
+  if (plain(used) === plain(existing) || hasSwappedLetters(used, existing)) return true
+  const others = existing.split("-")
+  const differing = used.split("-").filter((word) => !others.includes(word))
+  return isNear(used, existing) && differing.every((word) => word.length >= 5 && !/\d/.test(word))
+}
+
 /** The candidate that `typed` is a misspelling of. Undefined if there is none, or if several are equally likely. */
 export function nearest(typed: string, candidates: Iterable<string>): string | undefined {
   // Swapped letters are likelier than a wrong one, and a typo is rarely in the first letter.

@@ -7,6 +7,7 @@ import type { Context } from "../../core/sim/types.ts"
 import { record } from "./audit.ts"
 import { objectTypes, yamlType } from "./body.ts"
 import { streamKey } from "./cache/watchers.ts"
+import { noteName } from "./directory.ts"
 import type { HandlerResult } from "./exchange.ts"
 import { negotiate } from "./negotiate.ts"
 import type { Origin } from "./origin.ts"
@@ -37,6 +38,7 @@ export function completeRequest(
   const code = status?.code ?? (!isFailure(response) && response.type === "answer" ? response.code : 200)
   recordAudit(state, context, origin, code, status, isFailure(response) ? undefined : response)
   if (status) explain(context, origin, status)
+  else if (!isFailure(response)) noteName(context, origin, response)
   if (!origin.stream) return { task: origin.task, code }
   if (isFailure(response) || response.type !== "watching")
     respond(context, state.net, origin.stream, inYaml(responseOf(response), origin.request))

@@ -1,7 +1,9 @@
+import { withEntry } from "../../core/api/calls/directory.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Table } from "../../core/base/table.ts"
 import type { Body, Context, Event, Fabric, HostId, State } from "../../core/sim/types.ts"
 import { isDatagram, forwardDatagram } from "./datagram.ts"
+import { directoryIn } from "./directory.ts"
 import { isExchange, forwardExchange, reportConnected, resetExchange } from "./exchange.ts"
 import type { HostNetwork } from "./host-network.ts"
 import { isLocal, refuseLocally } from "./local.ts"
@@ -57,6 +59,7 @@ function applyInput(state: State, body: Body): boolean {
   if (body.type === "net/rule")
     own.rules = deepFreeze([...own.rules.filter(({ id }) => id !== body.rule.id), body.rule])
   else if (body.type === "net/unrule") own.rules = deepFreeze(own.rules.filter(({ id }) => id !== body.id))
+  else if (body.type === "directory/entry") own.directory = withEntry(directoryIn(own), body.entry)
   else if (body.type === "hypervisor/power") {
     const others = (own.poweredOff ?? []).filter((host) => host !== body.host)
     own.poweredOff = Object.freeze(body.on ? others : [...others, body.host])

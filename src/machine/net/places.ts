@@ -1,3 +1,4 @@
+import type { Directory } from "../../core/api/calls/directory.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import type { Json, JsonObject } from "../../core/base/json.ts"
 import { Table } from "../../core/base/table.ts"
@@ -92,6 +93,8 @@ export interface FabricState {
    * must not.
    */
   poweredOff?: readonly HostId[]
+  /** See `directory.ts`. */
+  directory?: Directory
   readonly latencies: Latencies
 }
 

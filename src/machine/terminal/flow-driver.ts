@@ -23,6 +23,7 @@ import { performFileEffect } from "./files.ts"
 import type { Machine, ProgramArgs, Terminal } from "./machine.ts"
 import type { CallState, ProgramState, TerminalState } from "./types.ts"
 import { asksForAaaa } from "../net/address-families.ts"
+import { directoryIn, standInsMakeCalls } from "../net/directory.ts"
 import { activateSsh, startNetworkRequest } from "./network/driver.ts"
 import type { NetworkEffect } from "./network/effects.ts"
 import { kubectlEditor } from "./editors.ts"
@@ -161,6 +162,8 @@ function perform(
       return { now: null }
     case "asks for AAAA":
       return { now: asksForAaaa(terminal.context) }
+    case "directory":
+      return { now: standInsMakeCalls(terminal.context) ? directoryIn(terminal.context.fabric) : null }
     case "has musl":
       return { now: false }
     case "operation":

@@ -1,6 +1,6 @@
 import { servicesOf } from "./facts/pods.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { hasUpstreams } from "./facts/upstreams.ts"
+import { hasUpstreams } from "./facts/calls.ts"
 import type { Subject } from "./rule.ts"
 import { arePortsExamined } from "./rules/network/service-ports.ts"
 

@@ -18,7 +18,7 @@ import {
   type Service,
 } from "./facts/pods.ts"
 import type { ClusterSnapshot } from "./facts/snapshot.ts"
-import { upstreamsOf } from "./facts/upstreams.ts"
+import { upstreamsOf } from "./facts/calls.ts"
 import { causesOf } from "./root-causes.ts"
 import { keyOf, sinceOf, type DiagnosisContext, type Subject } from "./rule.ts"
 import { upstreamProblems } from "./rules/network/calls.ts"
@@ -64,7 +64,7 @@ export const noFindings: Findings = { causes: [], blockers: [], notes: [], check
 /** The most Pods of one object whose configuration and connections are examined. */
 const podsMax = 12
 /** The most Services that are followed from one Pod's configuration to the next. */
-const servicesMax = 8
+const servicesMax = 40
 
 /**
  * Everything that is known to be wrong with an object: what blocks it, and what its Pods depend on. It follows the

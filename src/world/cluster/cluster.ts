@@ -10,7 +10,7 @@ import { engineId } from "./engine-id.ts"
 import { withSeededEtcd } from "./etcd/seeded.ts"
 import { headStart } from "./epoch.ts"
 import { hostsOf, shardOf } from "./hosts.ts"
-import { withOperatingSystem, withResolver } from "./operating-system.ts"
+import { withNetworkFacts, withOperatingSystem } from "./operating-system.ts"
 import { noteOutcome } from "./outcomes.ts"
 import { profileOf } from "./profiles.ts"
 import { programs } from "./programs.ts"
@@ -54,7 +54,11 @@ export function openCluster(topology: Topology, options: ClusterOptions): Cluste
   const provision = (spec: HostSpec): HostSpec => {
     const withFiles = withNodeFiles(withSeededEtcd(spec, topology, options.epochMicros), topology, options.epochMicros)
     const installed = withLab(withRuntime(withSetup(withFiles)))
-    return withExamUser(withResolver(withOperatingSystem(installed, topology), topology), topology, options.epochMicros)
+    return withExamUser(
+      withNetworkFacts(withOperatingSystem(installed, topology), topology),
+      topology,
+      options.epochMicros,
+    )
   }
   const change: Setup["change"] = (members, body) => {
     const changed = changeOf(topology, members, body)

@@ -396,7 +396,6 @@ function worker(topology: Topology, index: number, zone: string): HostSpec {
 const nodeFacts = (topology: Topology): JsonObject => ({
   ...(topology.delays.routing && { routingMicros: parseDuration(topology.delays.routing) ?? 0 }),
   ...(profileOf(topology).serverThreads && { serverThreads: true }),
-  ...(profileOf(topology).standInCalls && { standInCalls: true }),
 })
 
 function kubeletConfig(

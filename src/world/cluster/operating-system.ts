@@ -41,9 +41,12 @@ const prepared: MachineImage["disk"] = {
 /** Debian mounts a tmpfs on these directories. Its /var/run is a link to /run. */
 const volatile = ["/tmp/", "/dev/shm/", "/run/", "/var/run/"].flatMap((path) => [path, ownershipRoot + path])
 
-/** Sets the fact that `machine/net/address-families.ts` reads. */
-export const withResolver = (spec: HostSpec, topology: Topology): HostSpec =>
-  profileOf(topology).asksForAaaa ? { ...spec, facts: Object.freeze({ ...spec.facts, asksForAaaa: true }) } : spec
+/** Sets the facts that `address-families.ts` and `directory.ts` in `machine/net/` read. */
+export function withNetworkFacts(spec: HostSpec, topology: Topology): HostSpec {
+  const { asksForAaaa, standInCalls } = profileOf(topology)
+  const facts = { ...(asksForAaaa && { asksForAaaa }), ...(standInCalls && { standInCalls }) }
+  return asksForAaaa ? { ...spec, facts: Object.freeze({ ...spec.facts, ...facts }) } : spec
+}
 
 /** Adds the files above to a machine that has a shell, and to its image. */
 export function withOperatingSystem(spec: HostSpec, topology: Topology): HostSpec {

@@ -55,14 +55,16 @@ export interface Profile {
   readonly seededEtcd?: true
 }
 
-const addedInProfile3 = ["shop.yaml", "shop-ingress.yaml"]
-const earlierExamples = Object.fromEntries(Object.entries(examples).filter(([name]) => !addedInProfile3.includes(name)))
+const without = (files: Profile["examples"], ...names: readonly string[]): Profile["examples"] =>
+  Object.fromEntries(Object.entries(files).filter(([name]) => !names.includes(name)))
+
+const examplesOfProfile3 = without(examples, "cinema.yaml")
 
 const profile2: Profile = {
   extraHosts: (topology) => [...(hasCloud(topology) ? [cloudHost] : []), ...internetHosts(topology)],
   addons: (endpoint, clusterCidr) => [...addonRoles, ...addonsFor(endpoint, clusterCidr)],
   addonImages,
-  examples: earlierExamples,
+  examples: without(examplesOfProfile3, "shop.yaml", "shop-ingress.yaml"),
   laptopFiles: addonFiles,
 }
 
@@ -80,7 +82,7 @@ const profile1: Profile = {
 
 const profile3: Profile = {
   ...profile2,
-  examples,
+  examples: examplesOfProfile3,
   laptopFiles: laterAddonFiles,
   browser: true,
   adminCertificate: true,
@@ -112,7 +114,7 @@ const profile6: Profile = {
   asksForAaaa: true,
 }
 
-const profile7: Profile = { ...profile6, standInCalls: true }
+const profile7: Profile = { ...profile6, examples, standInCalls: true }
 
 /** A profile is kept for ever, so add one only for a change that would alter a released one. */
 const profiles: readonly Profile[] = [profile1, profile2, profile3, profile4, profile5, profile6, profile7]

@@ -14,6 +14,7 @@ import { endpointNotices, metricNotices } from "./metrics.ts"
 import { nginxNotices } from "./nginx.ts"
 import { customResourceNotices, operatorNotices } from "./operators.ts"
 import { listingNotices, rememberStandIns, usageNotices } from "./stand-in-results.ts"
+import { standInNotices, type WrittenContainer } from "./stand-ins.ts"
 import type { Written } from "./written.ts"
 
 function writtenBy(request: Request, outcome: Outcome): Written | undefined {
@@ -42,10 +43,15 @@ class Notifier {
 
   /** Prints the notices about single objects. */
   *flush(): NetworkRun<void> {
+    const standIns: WrittenContainer[] = []
+    const changed: WrittenContainer[] = []
     for (const written of this.#unchecked.splice(0)) {
-      const { notices, standIns } = yield* imageNotices(written)
-      const standIn = standIns.at(-1)
-      yield* rememberStandIns(written.object, standIns, written.isNew)
+      const { notices, ...found } = yield* imageNotices(written)
+      const images = found.standIns.map(({ container }) => container.image ?? "")
+      const standIn = images.at(-1)
+      standIns.push(...found.standIns)
+      changed.push(...found.changed)
+      yield* rememberStandIns(written.object, images, written.isNew)
       this.#objects.push(written.object)
       if (standIn) this.#standIns.set(written.object, standIn)
       yield* this.print([
@@ -55,6 +61,7 @@ class Notifier {
         ...(yield* customResourceNotices(written)),
       ])
     }
+    yield* this.print(yield* standInNotices(standIns, changed, this.#objects))
   }
 
   /** Prints the notices about what has been written so far, which may explain why the command has to wait. */

@@ -7,6 +7,7 @@ import { minutes } from "../../../core/base/time.ts"
 import { instantNow, type Outcome, type Request } from "../../../machine/terminal/effects.ts"
 import type { ListedItem, Listing } from "../../../machine/terminal/listings.ts"
 import type { NetworkRun } from "../../../machine/terminal/network/effects.ts"
+import { firstFew, shortImage } from "./stand-ins.ts"
 import { podSpecOf } from "./written.ts"
 
 type Workload = {
@@ -21,7 +22,6 @@ type Workload = {
 
 const workloadsKey = "stand-in workloads"
 const workloadsMax = 200
-const imagesNamedMax = 3
 /** People repeat `kubectl get` while they wait, and need the notice only once. */
 const quietTime = minutes(10)
 
@@ -82,8 +82,7 @@ function isMeasuredBy(workload: Workload, { object, columns = {} }: ListedItem):
 /** "a:1 is not simulated", or "a:1, b:1, c:1 and 2 more are not simulated". */
 function notSimulated(workloads: readonly Workload[]): string {
   const images = [...new Set(workloads.flatMap((each) => each.images))]
-  const more = images.length > imagesNamedMax ? ` and ${images.length - imagesNamedMax} more` : ""
-  return `${images.slice(0, imagesNamedMax).join(", ")}${more} ${images.length === 1 ? "is" : "are"} not simulated`
+  return images.length === 1 ? `${images[0]} is not simulated` : `${firstFew(images.map(shortImage))} are not simulated`
 }
 
 /** For the objects that a command has printed. */

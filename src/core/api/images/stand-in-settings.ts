@@ -7,7 +7,7 @@ export const standInVariables = {
   exitCode: "ORRERY_EXIT_CODE",
 } as const
 
-export const isStandInVariable = (name: string): boolean => Object.values<string>(standInVariables).includes(name)
+export const isStandInVariable = (name: string): boolean => name.startsWith("ORRERY_")
 
 export interface StandInSettings {
   readonly ports: readonly number[] | undefined

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { describeTable, type Case } from "../../../dev/testing/tables.ts"
 import { environmentOf } from "./environment.ts"
-import { expand, expandAll } from "./expansion.ts"
+import { expand, expandAll } from "../../../core/api/expansion.ts"
 import { formatMap, metadataAt, splitSubscript } from "./downward-api.ts"
 
 /**

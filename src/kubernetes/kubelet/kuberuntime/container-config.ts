@@ -1,11 +1,16 @@
+import { callerOf } from "../../../core/api/calls/caller.ts"
+import type { Caller } from "../../../core/api/calls/contract.ts"
 import { isJobPod } from "../../../core/api/images/assumptions.ts"
 import { expectationsOf } from "../../../core/api/images/stand-in.ts"
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import type { Context } from "../../../core/sim/types.ts"
 import { environmentOf, tooLong, type Environment } from "../environment/environment.ts"
-import { expand, expandAll, expandedMax } from "../environment/expansion.ts"
+import { expand, expandAll, expandedMax } from "../../../core/api/expansion.ts"
 import type { Mount } from "../../../machine/containers/files/mounts.ts"
+import { pulledImage } from "../../../machine/containers/images/pulled.ts"
+import { standInsMakeCalls } from "../../../machine/net/directory.ts"
 import type { KubeletState } from "../kubelet-state.ts"
 import type { Worker } from "../pod-workers/state.ts"
 import type { AppliedResources, NewProcess } from "../../../machine/containers/runtime/cri.ts"
@@ -13,6 +18,7 @@ import { dnsFilesOf, inheritedResolvConf, type ClusterDns } from "../environment
 import { serviceEnvironment } from "../environment/service-environment.ts"
 import { isStatic } from "../static-pods/annotations.ts"
 import { containerMounts } from "../volumes/container-mounts.ts"
+import type { Sources } from "../volumes/contents.ts"
 import { fileInVolume, sourcesFor } from "../volumes/pod-volumes.ts"
 import type { SecurityRequest } from "../../../machine/containers/security.ts"
 import { imageUserOf, seccompProfileOf, securityRequestOf, whyNotNonRoot } from "./security-context.ts"
@@ -27,6 +33,7 @@ export interface ContainerConfig {
   readonly resources: AppliedResources
   readonly dns?: ClusterDns
   readonly nodeResolvConf?: string
+  readonly caller?: Caller
 }
 
 export type ContainerConfigResult = Result<ContainerConfig>
@@ -46,7 +53,8 @@ export function configure(
     pod.metadata.namespace ?? "",
     pod.spec.enableServiceLinks ?? true,
   )
-  const env = environmentOf(pod, container, services, sourcesFor(state, context, pod), (volume, file) =>
+  const sources = sourcesFor(state, context, pod)
+  const env = environmentOf(pod, container, services, sources, (volume, file) =>
     fileInVolume(context, pod, volume, file),
   )
   if (!env.ok) return env
@@ -68,8 +76,23 @@ export function configure(
     mounts: mounts.value,
     resources: appliedResources(pod, container, nodeMemory),
     ...(dns ? { dns } : {}),
+    ...(makesCalls(context, container) && {
+      caller: callerOf(pod, container, { object: (key) => sourceAt(sources, key), automatic: services }),
+    }),
     security: { ...securityRequestOf(pod, container), ...(seccomp && { seccomp }) },
   })
+}
+
+/** A built image becomes a stand-in if its program is not simulated. */
+function makesCalls(context: Context, { image = "" }: Container): boolean {
+  const found = standInsMakeCalls(context) ? pulledImage(context, image) : undefined
+  return (found?.standIn ?? found?.build) !== undefined
+}
+
+function sourceAt({ object }: Sources, key: string): JsonObject | undefined {
+  const [plural, , name = ""] = key.split("/")
+  const found = object(plural as "configmaps" | "secrets", name)
+  return found.ok ? found.value : undefined
 }
 
 /** The process that the runtime starts for a container. */
@@ -77,7 +100,7 @@ export const processOf = (
   pod: Pod,
   container: Container,
   address: string,
-  { env, mounts, security, resources, dns, nodeResolvConf }: ContainerConfig,
+  { env, mounts, security, resources, dns, nodeResolvConf, caller }: ContainerConfig,
 ): NewProcess => ({
   name: `${pod.metadata.name}/${container.name}`,
   command: expandAll(container.command, env),
@@ -86,6 +109,7 @@ export const processOf = (
   env,
   ports: (container.ports ?? []).map(({ containerPort }) => containerPort),
   expectations: expectationsOf(pod.spec, container, isJobPod(pod)),
+  ...(caller && { caller }),
   mounts,
   files: dnsFilesOf(pod, address, dns, nodeResolvConf),
   security,

@@ -1,6 +1,6 @@
 import type { Container, Probe } from "../../../core/api/kinds/core/pod/types.ts"
 import type { HttpGet } from "../../../machine/net/http-get.ts"
-import { expandAll } from "../environment/expansion.ts"
+import { expandAll } from "../../../core/api/expansion.ts"
 
 /** A handler that connects to a port. "get" is `httpGet`, "connect" is `tcpSocket` and "health" is `grpc`. */
 export type PortTarget = HttpGet | { readonly type: "connect" | "health"; readonly port: number; readonly host: string }

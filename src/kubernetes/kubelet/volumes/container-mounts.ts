@@ -2,7 +2,7 @@ import type { Container, Pod, Volume } from "../../../core/api/kinds/core/pod/ty
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import type { Context, Disk } from "../../../core/sim/types.ts"
 import type { Environment } from "../environment/environment.ts"
-import { expand } from "../environment/expansion.ts"
+import { expand } from "../../../core/api/expansion.ts"
 import { fileSystem, normalizePath } from "../../../machine/containers/files/filesystem.ts"
 import type { Mount } from "../../../machine/containers/files/mounts.ts"
 import { isTree, type Files } from "../../../machine/containers/files/tree.ts"

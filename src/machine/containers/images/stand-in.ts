@@ -63,8 +63,15 @@ function placeholder(repository: string, process: ProcessConfig): Launch {
   const startMicros = seconds(settings.startSeconds ?? 0)
   const noticeOf = (assumed: string): string =>
     noteOf([behaviourText(settings, expected.finishes, assumed), ...settings.problems].join(". "))
-  if (expected.finishes || settings.exitCode !== undefined)
+  const { caller } = process
+  const hasCalls = caller && [caller.addresses, caller.stated, caller.problems].some(({ length }) => length > 0)
+  if (settings.exitCode !== undefined || (expected.finishes && !hasCalls))
     return ends(process, noticeOf(assumedToFinish), settings.exitCode ?? 0, startMicros + workMicros)
+  if (expected.finishes) {
+    const own = { required: [], optional: [], notice: noticeOf(assumedToFinish), startMicros: startMicros + workMicros }
+    const finishing: PlaceholderConfig = { ...process, standIn: expected, placeholder: own }
+    return serves(finishing, [], { handler: "callingPlaceholder", greeting: own.notice })
+  }
   const ports: AssumedPorts = settings.ports
     ? { required: settings.ports, optional: [], text: "" }
     : assumedPorts(repository, process.ports, expected)
@@ -82,5 +89,5 @@ function placeholder(repository: string, process: ProcessConfig): Launch {
       ...(startMicros > 0 && { startMicros }),
     },
   }
-  return serves(config, [], { handler: "placeholder", greeting, anyPort: isAny })
+  return serves(config, [], { handler: caller ? "callingPlaceholder" : "placeholder", greeting, anyPort: isAny })
 }

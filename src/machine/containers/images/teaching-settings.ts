@@ -1,4 +1,5 @@
 // The environment variables of the demo server.
+import { parseAddress } from "../../../core/api/calls/forms.ts"
 import type { Json } from "../../../core/base/json.ts"
 import { refusal, success, type Result } from "../../../core/base/result.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
@@ -47,7 +48,8 @@ export const commonVariables: Variables<Behaviour> = {
     "CALLS",
     {
       defaultValue: "",
-      description: "upstream URLs to call one after another for each request, such as http://backend:80/",
+      description:
+        "upstreams to call one after another for each request, such as http://backend:80/, redis://cache or tcp://db:5432",
       read: callsOf,
     },
   ],
@@ -103,12 +105,21 @@ export const version2Variables: Variables<Behaviour & ServiceSettings> = {
   ...serviceVariables,
 }
 
+function callOf(word: string): Call | undefined {
+  const [, scheme, host, port = 80, path = "/"] = /^(http:\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/\S*)?$/.exec(word) ?? []
+  if (host !== undefined) return { host, port: Number(port), path, ...(!scheme && { isAnyProtocol: true }) }
+  const address = parseAddress(word)
+  return address?.protocol === "connection" && address.port
+    ? { host: address.host, port: address.port, path: "" }
+    : undefined
+}
+
 function callsOf(text: string): readonly Call[] | null {
-  const words = text.split(/[\s,]+/).filter(Boolean)
-  const calls = words
-    .map((word) => /^(?:http:\/\/)?([\w.-]+)(?::(\d{1,5}))?(\/\S*)?$/.exec(word))
-    .flatMap((match) => (match ? [{ host: match[1] ?? "", port: Number(match[2] ?? 80), path: match[3] ?? "/" }] : []))
-  return calls.length === words.length && calls.length <= callsMax ? calls : null
+  const calls = text
+    .split(/[\s,]+/)
+    .filter(Boolean)
+    .map(callOf)
+  return calls.length <= callsMax && calls.every((call) => call !== undefined) ? calls : null
 }
 
 function pathsOf(text: string): readonly string[] | null {

@@ -77,6 +77,9 @@ export function errnoOf(why: CallFailure): { readonly errno: number; readonly te
 export const replyIn = <T>(result: CallResult): T | undefined =>
   result.type === "done" && result.response?.type === "reply" ? (result.response.message as T) : undefined
 
+/** The status with which a simulated server answers HTTP if it speaks another protocol. */
+export const otherProtocol = 501
+
 export const deadlineExceeded = "context deadline exceeded"
 
 /** Why a call brought no HTTP response, in the words of Go's client. */

@@ -183,6 +183,8 @@ function perform(
     }
     case "asks for AAAA":
       return { now: asksForAaaa(context) }
+    case "directory":
+      return { now: null }
     case "has musl":
       return { now: hasMusl(config) }
     case "instant":

@@ -1,3 +1,4 @@
+import type { Caller } from "../../../core/api/calls/contract.ts"
 import type { Expectations } from "../../../core/api/images/stand-in.ts"
 import { timedOutCode } from "../../shell/commands/launchers.ts"
 import { readThroughLinks, withLinks } from "../../shell/links.ts"
@@ -73,6 +74,8 @@ export type ProcessConfig = {
   readonly standIn?: Expectations
   /** Set if a Dockerfile built its image. If its program needs something that is not simulated, it becomes a stand-in. */
   readonly fallback?: Expectations
+  /** What its placeholder calls. Absent outside a Pod, and in a cluster before profile 7. */
+  readonly caller?: Caller
   /** Set if it runs a Dockerfile's RUN instruction. */
   readonly isBuildStep?: true
   /** On the laptop, where `image` is an internal name: the image as the user named it. */

@@ -120,6 +120,7 @@ export function startContainer(
     ...withHome(processOf(container, found.image, sandboxes[0]?.ip ?? "", requested, filter?.value)),
     ...(standIn && { standIn }),
     ...(fallback && { fallback }),
+    ...(requested.caller && { caller: requested.caller }),
     ...requested.local,
   }
   const files = withWorkingDirectory(filesOf(context, process), process.directory)

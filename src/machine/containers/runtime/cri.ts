@@ -46,8 +46,9 @@ export interface NewProcess {
   readonly directory: string
   readonly env: Readonly<Record<string, string>>
   readonly ports: readonly number[]
-  /** Not part of the real CRI. Only a stand-in reads it. */
+  /** Not part of the real CRI. Only a stand-in reads this and `caller`. */
   readonly expectations?: Expectations
+  readonly caller?: ProcessConfig["caller"]
   /** What Docker on the laptop adds to the process's configuration. */
   readonly local?: Pick<ProcessConfig, "imageName" | "isBuildStep">
   readonly mounts: readonly Mount[]

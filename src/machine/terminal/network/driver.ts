@@ -14,7 +14,17 @@ import type { NetworkEffect } from "./effects.ts"
 
 type Sent = Exclude<
   NetworkEffect,
-  { readonly type: "activate ssh" | "asks for AAAA" | "has musl" | "rpc" | "operation" | "input" | "environment" }
+  {
+    readonly type:
+      | "activate ssh"
+      | "asks for AAAA"
+      | "directory"
+      | "has musl"
+      | "rpc"
+      | "operation"
+      | "input"
+      | "environment"
+  }
 >
 
 interface Late {

@@ -66,6 +66,8 @@ export type NetworkEffect =
     }
   /** The result is whether this machine's lookups ask for AAAA records too. */
   | { readonly type: "asks for AAAA" }
+  /** The result is the directory that stand-ins read, or null if they make no calls. */
+  | { readonly type: "directory" }
   /** The result is true if the program's C library is musl. */
   | { readonly type: "has musl" }
   /** Calls the process that listens on one of the machine's Unix sockets. Without a response, the result is "late". */

@@ -1,3 +1,4 @@
+import type { Directory } from "../../../core/api/calls/directory.ts"
 import { builtinRegistry } from "../../../core/api/kinds/index.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
@@ -5,6 +6,7 @@ import type { Kernel } from "../../../core/sim/kernel.ts"
 import type { AuditEntry } from "../../../kubernetes/apiserver/audit.ts"
 import { collectionKey, registryRoot } from "../../../kubernetes/apiserver/resources.ts"
 import type { DecisionRecord, Decisions } from "../../../kubernetes/scheduler/decisions.ts"
+import type { FabricState } from "../../../machine/net/places.ts"
 import { isCustom, resources, storedKey } from "../../../world/cluster/etcd-keys.ts"
 import { servedAt, servedUnder } from "../../../world/cluster/observe.ts"
 import { auditedRequests, isRefused, isRefusedEviction, type AuditedRequest } from "./audit.ts"
@@ -18,6 +20,8 @@ export interface ClusterSnapshot {
   object(key: string): JsonObject | undefined
   /** Objects of a kind by its plural, in one namespace or in all. */
   list(plural: string, namespace?: string): readonly JsonObject[]
+  /** The names that the cluster has had. Absent before profile 7. */
+  readonly directory?: Directory | undefined
   readonly machines: readonly MachineState[]
   /** Absent while the machines' real state is hidden. */
   readonly runtime?: RuntimeFacts | undefined
@@ -76,6 +80,7 @@ export function clusterSnapshot(kernel: Kernel, machines: readonly MachineState[
       const resource = kind && resources.of({ apiGroup: kind.group, apiVersion: kind.version, resource: kind.plural })
       return resource ? servedUnder(kernel, collectionKey(resource, namespace)) : []
     },
+    directory: (kernel.fabric as FabricState).directory,
     machines,
     ...(machines.length > 0 && { runtime: runtimeFacts(kernel) }),
     isTerminated: (machine) => kernel.hosts.some(({ spec, removed }) => removed && spec.name === machine),

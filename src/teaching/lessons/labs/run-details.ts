@@ -35,4 +35,7 @@ export function failureOf(run: LabRun): {
 
 /** Orrery's notices in an output about the images for which a stand-in runs. */
 export const standInsIn = (output = ""): readonly string[] =>
-  Array.from(output.matchAll(/^Orrery: (\S+ \(container .*not simulated.*)$/gm), ([, notice = ""]) => notice)
+  Array.from(
+    output.matchAll(/^Orrery: ((?:\S+ \(container |\d+ containers ).*not simulated.*)$/gm),
+    ([, notice = ""]) => notice,
+  )

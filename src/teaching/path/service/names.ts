@@ -18,7 +18,7 @@ import {
 } from "../../diagnosis/evidence.ts"
 import { specField, topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
 import { dnsService, podKey, podsIn, serviceAt } from "../../diagnosis/facts/pods.ts"
-import { serviceNamedBy } from "../../diagnosis/facts/upstreams.ts"
+import { serviceNamedBy } from "../../diagnosis/facts/calls.ts"
 import { words, wordsOf } from "../../diagnosis/phrases.ts"
 import { rootCauses } from "../../diagnosis/root-causes.ts"
 import type { DiagnosisContext } from "../../diagnosis/rule.ts"

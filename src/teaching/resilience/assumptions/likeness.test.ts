@@ -1,5 +1,6 @@
 import { expect, it } from "vitest"
-import { isRelated, isTypoOf } from "./likeness.ts"
+import { isTypoOf } from "../../../core/base/spelling.ts"
+import { isRelated } from "./likeness.ts"
 
 it.each([
   ["mysql-secrets", "mysql-secret", true],

@@ -1,6 +1,6 @@
 import { nameOf } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
-import { hasSwappedLetters, isNear } from "../../../core/base/spelling.ts"
+import { isNear } from "../../../core/base/spelling.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
 
 /** Words that say what kind of thing a name is for, and not which one. */
@@ -12,19 +12,6 @@ const stemOf = (name: string): string =>
     .replaceAll("_", "-")
     .replaceAll(kindWords, "")
     .replaceAll(/[^a-z\d]/g, "")
-
-/**
- * Whether two different names can only have been meant to be one, such as "mysql-secret" and "mysql_secrets". Names that
- * differ in a digit or in a short word, such as "db-ro" and "db-rw", are usually both real.
- */
-export function isTypoOf(used: string, existing: string): boolean {
-  const plain = (name: string): string => name.toLowerCase().replaceAll(/[^a-z\d]|s\b/g, "")
-  if (used === existing) return false
-  if (plain(used) === plain(existing) || hasSwappedLetters(used, existing)) return true
-  const others = existing.split("-")
-  const differing = used.split("-").filter((word) => !others.includes(word))
-  return isNear(used, existing) && differing.every((word) => word.length >= 5 && !/\d/.test(word))
-}
 
 /** A weaker likeness: apart from words such as "service", one name is part of the other. */
 export const isRelated = (a: string, b: string): boolean =>

@@ -1,8 +1,8 @@
 // Whether a program may use the Kubernetes API. A stand-in makes no requests, so only the text can be judged.
 import { listAt, nameOf, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { isTypoOf } from "../../../core/base/spelling.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
-import { isTypoOf } from "./likeness.ts"
 import { fieldIn, type Preparation } from "./preparation.ts"
 
 export function assumePermissions(it: Preparation): void {

@@ -1,7 +1,12 @@
 // What only the real programs could confirm: whom they call, and who calls them.
+import { callerOf } from "../../../core/api/calls/caller.ts"
+import { callsIn } from "../../../core/api/calls/calls.ts"
+import { directoryOf } from "../../../core/api/calls/directory.ts"
+import type { PodSource } from "../../../core/api/calls/given-texts.ts"
+import type { Container } from "../../../core/api/kinds/core/pod/types.ts"
 import { fromObject, matches, type SelectorObject } from "../../../core/api/selectors.ts"
 import { listAt, nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
-import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { kubectl, type Field } from "../../diagnosis/evidence.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
 import { containerPath, containersOf, podLabelsOf } from "../pod-specs.ts"
@@ -37,46 +42,36 @@ function assumeService(it: Preparation, { object, spec, field }: Workload): void
   })
 }
 
-/** An address in a variable. */
+/** An address that a container is given. */
 interface Call {
+  /** The variable, flag or key that has it. */
   readonly variable: string
   readonly host: string
   readonly port: number | undefined
   readonly field: Field
 }
 
-const addressVariable = /(HOST(NAME)?|URL|URI|ADDR(ESS)?|SERVERS?|ENDPOINT|CONNECTION_?STRING)$/i
-const ownAddress = /LISTEN|BIND|ADVERTISE|ALLOWED|PUBLIC|EXTERNAL|ROOT|BASE|^(HOST(NAME)?|SERVER_\w+)$/i
-const address = /^(?:[\w:+]+:\/\/(?:[^@/]*@)?)?([a-z][\w.-]*|127\.0\.0\.1)(?::(\d+))?(?:[/?,;]|$)/
-
 function callsOf(it: Preparation, { object, spec, field }: Workload): readonly Call[] {
-  const own = containersOf(spec).flatMap((container) =>
-    listAt(container, "env").map((entry) => {
-      const variable = textAt(entry, "name")
-      return {
-        variable,
-        value: textAt(entry, "value"),
-        field: field(`${containerPath(spec, container)}.env[${variable}].value`),
-      }
-    }),
+  const namespace = namespaceOf(object)
+  const sources = new Map<string, JsonObject>(
+    ["ConfigMap", "Secret"].flatMap((kind) =>
+      it.all(kind).map((each) => [`${kind.toLowerCase()}s/${namespaceOf(each)}/${nameOf(each)}`, each] as const),
+    ),
   )
-  const used = JSON.stringify(containersOf(spec).map(({ env, envFrom }) => [env, envFrom]))
-  const shared = it
-    .all("ConfigMap")
-    .filter((map) => namespaceOf(map) === namespaceOf(object) && used.includes(`"${nameOf(map)}"`))
-    .flatMap((map) =>
-      Object.keys(isObject(map["data"]) ? map["data"] : {}).map((variable) => ({
-        variable,
-        value: textAt(map, "data", variable),
-        field: fieldIn(map, `data[${variable}]`),
-      })),
-    )
-  return [...own, ...shared].flatMap(({ variable, value, field: place }) => {
-    const [, host, port] = (addressVariable.test(variable) && !ownAddress.test(variable) && address.exec(value)) || []
-    return host === undefined
-      ? []
-      : [{ variable, host, port: port === undefined ? undefined : Number(port), field: place }]
-  })
+  const pod = { metadata: { name: nameOf(object), namespace, labels: podLabelsOf(object) }, spec } as PodSource
+  const callsOfContainer = callsIn(directoryOf(it.objects))
+  return containersOf(spec).flatMap((container) =>
+    callsOfContainer(callerOf(pod, container as Container, { object: (key) => sources.get(key) }))
+      // A file's other addresses are mostly links and defaults.
+      .filter(({ kind, address }) => address.origin.type === "variable" || kind === "needed" || kind === "start")
+      .map(({ address: { host, port, origin, setting } }): Call => {
+        const source = origin.source && sources.get(origin.source.key)
+        const place = source
+          ? fieldIn(source, origin.field)
+          : field(`${containerPath(spec, container)}.${origin.field}`)
+        return { variable: origin.type === "variable" ? origin.name : setting || origin.name, host, port, field: place }
+      }),
+  )
 }
 
 function assumeCall(it: Preparation, workload: Workload, call: Call): void {

@@ -13,6 +13,7 @@ export type ExampleGroup = (typeof exampleGroups)[number] | "first"
 const groupOf: Readonly<Record<ExampleName, ExampleGroup>> = {
   web: "first",
   shop: "first",
+  cinema: "first",
   "init-container": "pods",
   sidecar: "pods",
   probes: "pods",

@@ -1,5 +1,6 @@
 import autoscaling from "../../../../lessons/examples/autoscaling.yaml?raw"
 import badImage from "../../../../lessons/examples/bad-image.yaml?raw"
+import cinema from "../../../../lessons/examples/cinema.yaml?raw"
 import configMapEnv from "../../../../lessons/examples/config-map-env.yaml?raw"
 import configMapVolume from "../../../../lessons/examples/config-map-volume.yaml?raw"
 import crashLoop from "../../../../lessons/examples/crash-loop.yaml?raw"
@@ -34,6 +35,7 @@ export const examples: Readonly<Record<ExampleName, string>> = {
   sidecar,
   probes,
   dependency,
+  cinema,
   autoscaling,
   "ingress-nginx": ingressNginx,
   ingress,

@@ -1,5 +1,6 @@
 // The interface that a server program implements. Its host process (../web-server.ts) runs execs, counts CPU and
 // applies faults.
+import type { Directory, DirectoryEntry } from "../../../../core/api/calls/directory.ts"
 import type { Json } from "../../../../core/base/json.ts"
 import type { ProtocolRequest } from "../../../net/exchange.ts"
 import type { ProxyDecision } from "../../../net/packet-tap.ts"
@@ -57,6 +58,13 @@ export interface Server<Memory, Tag = never> {
   charge(cpuMicros: number): void
   /** Sets the timer of that name, replacing an earlier one; see {@link Handler.timer}. */
   after(name: string, micros: number, tag: Tag): void
+  /** Like `after`, for work that repeats. It does not count as an effect of the learner's last action. */
+  inBackground(name: string, micros: number, tag: Tag): void
+  /** The names that the cluster has had. Only a stand-in may use them. */
+  readonly directory: Directory
+  addToDirectory(entry: DirectoryEntry): void
+  /** Whether it comes from the kubelet's probe, or from a command that a probe or a hook runs. */
+  isProbe(request: IncomingHttp): boolean
   /** The client's address as this server sees it. */
   clientOf(request: Incoming): string
   /** The client's ephemeral port. */
@@ -85,6 +93,8 @@ export interface Handler<Memory, Tag = never> {
   /** SIGTERM. */
   terminate(server: Server<Memory, Tag>): void
 }
+
+export const killedBySigterm = 143
 
 export const loopback = "127.0.0.1"
 

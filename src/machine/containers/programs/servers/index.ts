@@ -3,12 +3,14 @@ import { redis } from "../redis/server.ts"
 import { shopApi } from "../shop/api.ts"
 import { shopWeb } from "../shop/web.ts"
 import { postgres } from "../sql/postgres-server.ts"
+import { callingPlaceholder } from "../stand-in/calling.ts"
 import { placeholder } from "../stand-in/placeholder.ts"
 import type { Handler } from "./handler.ts"
 import { loadUncommonHandlers, type UncommonHandlers } from "./uncommon.on-demand.ts"
 
 /** The common servers that do more than serve fixed pages. */
 const handlers = {
+  callingPlaceholder,
   nginx,
   placeholder,
   postgres,

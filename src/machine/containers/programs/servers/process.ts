@@ -1,15 +1,17 @@
 // Connects a handler to the process that runs it.
+import type { Directory, DirectoryEntry } from "../../../../core/api/calls/directory.ts"
 import { deepFreeze } from "../../../../core/base/freeze.ts"
 import { Table } from "../../../../core/base/table.ts"
 import type { Micros } from "../../../../core/base/time.ts"
 import { replyToDatagram, isDatagram, isTextPayload, type Datagram } from "../../../net/datagram.ts"
+import { addToDirectory, directoryIn } from "../../../net/directory.ts"
 import { sourcePortOf } from "../../../net/host-network.ts"
 import { tapOf, type ProxyDecision } from "../../../net/packet-tap.ts"
 import type { Body, Context } from "../../../../core/sim/types.ts"
 import type { FileSystem } from "../../files/filesystem.ts"
 import { absolute } from "../../../shell/state.ts"
 import { withWorkingDirectory } from "../../../shell/working-directory.ts"
-import { delayOf, type Call, type Lookup } from "../calls.ts"
+import { delayOf, otherProtocol, type Call, type Lookup } from "../calls.ts"
 import {
   asWorker,
   respondToRequest,
@@ -26,7 +28,17 @@ import {
 } from "../contract.ts"
 import { beginRequest, onRequestEvent, requesterOf, type Request } from "../requests.ts"
 import type { ContainerProcesses } from "../process-table.ts"
-import { clientOf, http, loopback, portOf, type Handler, type Incoming, type Server } from "./handler.ts"
+import {
+  clientOf,
+  http,
+  killedBySigterm,
+  loopback,
+  portOf,
+  type Handler,
+  type Incoming,
+  type IncomingHttp,
+  type Server,
+} from "./handler.ts"
 import type { WorkerAccount } from "../../security.ts"
 import { containerClock } from "../../impairments.ts"
 import { finishAt } from "../../resources/cpu.ts"
@@ -71,7 +83,6 @@ declare module "../../../../core/sim/types.ts" {
   }
 }
 
-const killedBySigterm = 143
 /** More calls at once are refused, as when nginx runs out of connections. This also ends a proxy loop. */
 const callsMax = 512
 
@@ -122,7 +133,10 @@ export class ServerProcess implements Server<unknown, unknown> {
     if (handler.accepts?.(this, request) === false) return this.refuse(request)
     if (request.type === "container/get") {
       if (handler.http) return handler.http(this, request)
-      return this.respond(request, http(501, `Orrery: this server speaks ${handler.protocol}; HTTP is not simulated\n`))
+      return this.respond(
+        request,
+        http(otherProtocol, `Orrery: this server speaks ${handler.protocol}; HTTP is not simulated\n`),
+      )
     }
     if (request.type === "container/request") {
       if (handler.protocol === request.protocol || handler.protocol === "any") return handler.request?.(this, request)
@@ -272,6 +286,25 @@ export class ServerProcess implements Server<unknown, unknown> {
   after(name: string, micros: number, tag: unknown): void {
     const timer: HandlerTimer = deepFreeze({ type: "server/timer", tag })
     this.#context.timer(`server/${name}`, (this.now + delayOf(micros)) as Micros, timer)
+  }
+
+  inBackground(name: string, micros: number, tag: unknown): void {
+    const timer: HandlerTimer = deepFreeze({ type: "server/timer", tag })
+    this.#context.backgroundTimer(`server/${name}`, (this.now + delayOf(micros)) as Micros, timer)
+  }
+
+  get directory(): Directory {
+    return directoryIn(this.#context.fabric)
+  }
+
+  addToDirectory(entry: DirectoryEntry): void {
+    addToDirectory(this.#context, entry)
+  }
+
+  isProbe(request: IncomingHttp): boolean {
+    if (/^kube-(probe|lifecycle)/.test(request.agent)) return true
+    const { execs } = this.#host.processes
+    return this.clientOf(request) === loopback && execs.values().some(({ caller }) => caller.isProbeOrHook)
   }
 
   clientOf(request: Incoming): string {

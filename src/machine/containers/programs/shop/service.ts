@@ -14,7 +14,7 @@ import {
 } from "../servers/handler.ts"
 import { commonSettings, helpFor, readSettings, type Setting, type Settings } from "./settings.ts"
 import { withRequest, type RequestCounts } from "../../../net/request-counts.ts"
-import { initialCounts, shopMetrics } from "./metrics.ts"
+import { initialCounts, requestMetrics } from "../servers/request-metrics.ts"
 
 const levels = ["debug", "info", "warn", "error", "fatal"] as const
 type Level = (typeof levels)[number]
@@ -91,7 +91,7 @@ export function shopHandler(service: Service): Handler<Memory, Tag> {
     },
     http(server, request) {
       if (splitTarget(request.path)[0] === "/metrics")
-        return server.respond(request, metricsResponse(request, shopMetrics(server.memory.counts)))
+        return server.respond(request, metricsResponse(request, requestMetrics(server.memory.counts)))
       server.tally({ ...server.memory, openRequests: server.memory.openRequests + 1 })
       const task: Task = { type: "task", request, startedAt: server.now, results: [] }
       const delay = service.delayMicros?.(versionOf(server), request, (below) => server.draw(below))

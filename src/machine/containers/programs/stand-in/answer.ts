@@ -4,6 +4,8 @@ import type { ProcessConfig } from "../contract.ts"
 import { http, portOf, type IncomingHttp, type Server } from "../servers/handler.ts"
 import { acceptsHtml, colorOf, factPage, factTable, htmlResponse, type Facts } from "../servers/sample-page.ts"
 
+export type AnyServer = Server<unknown>
+
 /** The variables that every container gets, and those for Services. */
 const automatic = /^(PATH|HOME|HOSTNAME|PWD|TERM|npm_.*)$|_SERVICE_(HOST|PORT)|_PORT_\d+_(TCP|UDP)/
 const sensitive = /pass|secret|token|key/i
@@ -13,7 +15,7 @@ function settingsOf({ env }: ProcessConfig): Facts {
   return Object.fromEntries(own.map(([name, value]) => [name, sensitive.test(name) ? "(hidden)" : value]))
 }
 
-function volumesOf({ config, files }: Server<undefined>): Facts {
+function volumesOf({ config, files }: AnyServer): Facts {
   const paths = config.mounts
     .map(({ path }) => path)
     .filter((path) => !/serviceaccount$|^\/dev\/|^\/etc\/hosts$/.test(path))
@@ -28,7 +30,13 @@ const section = (title: string, facts: Facts): string =>
 
 export const requestLine = ({ method = "GET", path }: IncomingHttp): string => `${method} ${path}`
 
-export function answerTo(server: Server<undefined>, request: IncomingHttp, notice: string): WebResponse {
+/** The response to a request for which a needed call has failed. */
+export function failureAnswer({ config }: AnyServer, request: IncomingHttp, error: string): WebResponse {
+  const text = `${config.image} (stand-in) on ${config.env["HOSTNAME"] ?? ""}: ${requestLine(request)} failed: ${error}`
+  return http(500, `${text}\n`)
+}
+
+export function answerTo(server: AnyServer, request: IncomingHttp, notice: string): WebResponse {
   const { config } = server
   const image = config.imageName ?? config.image
   const [hostName, client] = [config.env["HOSTNAME"] ?? "", server.clientOf(request)]

@@ -1,12 +1,12 @@
-// The server that runs in place of an image that is not simulated.
+// The server that runs in place of an image that is not simulated. calling.ts adds its calls to other servers.
 import { serverCertificate } from "../../../../core/api/x509/server-certificates.ts"
 import { listAt, textAt } from "../../../../core/base/json-path.ts"
 import { bindError } from "../../security.ts"
 import type { ProcessConfig } from "../contract.ts"
-import { http, type Handler, type Server } from "../servers/handler.ts"
+import { http, type Handler, type IncomingHttp } from "../servers/handler.ts"
 import { conversionResponse, reviewIn, reviewResponse } from "../webhook-server.ts"
 import { standInHeader } from "./gaps.ts"
-import { answerTo, requestLine } from "./answer.ts"
+import { answerTo, requestLine, type AnyServer } from "./answer.ts"
 
 export interface PlaceholderConfig extends ProcessConfig {
   readonly placeholder: {
@@ -19,16 +19,19 @@ export interface PlaceholderConfig extends ProcessConfig {
   }
 }
 
-const settingsOf = ({ config }: Server<undefined>): PlaceholderConfig["placeholder"] =>
+export const settingsOf = ({ config }: AnyServer): PlaceholderConfig["placeholder"] =>
   (config as PlaceholderConfig).placeholder
 
 /** The certificate of the first TLS Secret among its volumes, which the real program presumably serves. */
-const mountedCertificate = ({ config, files }: Server<undefined>): string | undefined =>
+const mountedCertificate = ({ config, files }: AnyServer): string | undefined =>
   config.mounts
     .map(({ path }) => files.read(path.endsWith("/tls.crt") ? path : `${path}/tls.crt`))
     .find((text) => text?.includes("CERTIFICATE-----"))
 
-export const placeholder: Handler<undefined> = {
+export const logAnswer = (server: AnyServer, request: IncomingHttp): void =>
+  server.log(`Orrery: the stand-in answered ${requestLine(request)} from ${server.clientOf(request)}\n`)
+
+export const placeholder = {
   start(server) {
     const { required, optional } = settingsOf(server)
     const taken = server.listen(required)
@@ -49,8 +52,7 @@ export const placeholder: Handler<undefined> = {
   http(server, request) {
     const review = request.method === "POST" ? reviewIn(request) : undefined
     if (!review) {
-      if (!request.agent.startsWith("kube-probe"))
-        server.log(`Orrery: the stand-in answered ${requestLine(request)} from ${server.clientOf(request)}\n`)
+      if (!request.agent.startsWith("kube-probe")) logAnswer(server, request)
       return server.respond(request, answerTo(server, request, settingsOf(server).notice))
     }
     const notSimulated = `Orrery: the webhook in ${server.config.image} is not simulated.`
@@ -74,4 +76,4 @@ export const placeholder: Handler<undefined> = {
   },
   health: () => "serving",
   terminate: (server) => server.exit(0),
-}
+} satisfies Handler<unknown>

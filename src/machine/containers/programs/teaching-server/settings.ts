@@ -29,7 +29,10 @@ export type Behaviour = {
 export type Call = {
   readonly host: string
   readonly port: number
+  /** Empty if the call is only a connection. */
   readonly path: string
+  /** Set if the address has no scheme, so that it may be that of a database. */
+  readonly isAnyProtocol?: true
 }
 
 /** The settings that version 2 adds. A 0 turns its feature off. */

@@ -102,6 +102,11 @@ export interface CallOutcome {
   readonly body: string
 }
 
+export const connectedTo = ({ host, port }: Call): CallOutcome => ({
+  status: 200,
+  body: `Connected to ${host}:${port}\n`,
+})
+
 const newUpstream = (target: Call, poolSize: number): Upstream => ({
   target,
   pool: newPool(poolSize),

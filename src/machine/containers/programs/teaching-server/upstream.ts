@@ -5,12 +5,20 @@ import type { Context } from "../../../../core/sim/types.ts"
 import { noteFlow } from "../../../net/conntrack.ts"
 import type { RequestPath } from "../../../net/exchange.ts"
 import { hostHeaderOf, statusLine, type WebRequest, type WebResponse } from "../../../net/web.ts"
-import { callError, deadlineExceeded, type CallResult } from "../calls.ts"
+import { callError, deadlineExceeded, otherProtocol, type CallResult } from "../calls.ts"
 import { beginOnConnection, beginRequest } from "../requests.ts"
 import { millisText } from "./access-log.ts"
 import { keepAliveHeader } from "./connections.ts"
 import { disconnect, returnSlot, takeSlot, unconnected, type Slot } from "./pool.ts"
-import { updateRecord, type Attempt, type CallOutcome, type LogFields, type Upstream, type Version2 } from "./state.ts"
+import {
+  connectedTo,
+  updateRecord,
+  type Attempt,
+  type CallOutcome,
+  type LogFields,
+  type Upstream,
+  type Version2,
+} from "./state.ts"
 
 /** One request's call to one upstream. */
 export interface Caller {
@@ -69,7 +77,7 @@ function send(caller: Caller, attempt: Attempt): CallOutcome | undefined {
   const { config, service } = state
   const { host, port } = upstream.target
   const headers = { "x-request-id": service.records.get(number)?.id ?? "", ...(attempt.slot && keepAliveHeader) }
-  const request: WebRequest = {
+  const web: WebRequest = {
     type: "container/get",
     path: attempt.path,
     host: hostHeaderOf(host, port),
@@ -77,6 +85,7 @@ function send(caller: Caller, attempt: Attempt): CallOutcome | undefined {
     agent: "Go-http-client/1.1",
     client: config.address,
   }
+  const request = upstream.target.path === "" ? ({ type: "container/connect" } as const) : web
   const limitMicros = attempt.startedAt + millis(config.behaviour.callMillisMax) - context.now
   const open = attempt.slot?.open
   const dialled = open?.address ?? cachedAddress(state, upstream, context.now) ?? host
@@ -108,13 +117,16 @@ export function onCallResult(caller: Caller, result: CallResult, passed?: Reques
     upstream.resolved = Object.freeze({ address: result.address, at: context.now })
   if (attempt.slot) release(caller, slotAfter(caller, attempt.slot, result, passed))
   const response = responseIn(result)
-  const outcome =
-    response && response.status < 400 ? { status: 200, body: response.body } : failure(why === "timeout" ? 504 : 502)
+  const { target } = upstream
+  const isConnected =
+    target.path === "" ? result.type === "done" : target.isAnyProtocol && response?.status === otherProtocol
+  const answered = response && response.status < 400 ? { status: 200, body: response.body } : undefined
+  const outcome = isConnected ? connectedTo(target) : (answered ?? failure(why === "timeout" ? 504 : 502))
   return endAttempt(caller, attempt, outcome, {
     upstream: `${result.address || upstream.target.host}:${upstream.target.port}`,
-    upstream_status: response?.status ?? "-",
+    upstream_status: (!isConnected && response?.status) || "-",
     upstream_time: millisText(context.now - attempt.startedAt - attempt.poolWaitMicros),
-    ...(!response && { error: errorText(upstream, result) }),
+    ...(!response && !isConnected && { error: errorText(upstream, result) }),
   })
 }
 

@@ -4,8 +4,9 @@ import type { Body, Context } from "../../../../core/sim/types.ts"
 import { statusLine } from "../../../net/web.ts"
 import { competesForCpu, finishAt } from "../../resources/cpu.ts"
 import { addTask, runThreads } from "../../resources/thread-pool.ts"
+import { callError, otherProtocol } from "../calls.ts"
 import { exitWith, fileOf, respondToRequest } from "../contract.ts"
-import type { CommandOutput } from "../request-results.ts"
+import type { CommandOutput, RequestSpec } from "../request-results.ts"
 import { beginRequest, onRequestEvent, requesterOf } from "../requests.ts"
 import { compute, hold } from "../usage.ts"
 import { log, logAccess, requestIdOf } from "./access-log.ts"
@@ -13,7 +14,16 @@ import { acceptConnection, isKeptAlive, keepAliveHeader } from "./connections.ts
 import { handlersFor, totalOf, type Handler } from "./handlers.ts"
 import { countRequest } from "./metrics.ts"
 import { disconnect } from "./pool.ts"
-import { isVersion2, routeOf, updateRecord, type CallOutcome, type Get, type TeachingServer } from "./state.ts"
+import type { Call } from "./settings.ts"
+import {
+  connectedTo,
+  isVersion2,
+  routeOf,
+  updateRecord,
+  type CallOutcome,
+  type Get,
+  type TeachingServer,
+} from "./state.ts"
 import { callUpstream, onCallResult, onPoolWaitEnded, type Caller } from "./upstream.ts"
 
 /** The CPU time charged per request if `processorMillis` is 0. It delays the response only if CPU is short. */
@@ -133,21 +143,29 @@ export function worked(state: TeachingServer, context: Context, number: number):
   const caller = callerOf(state, context, number)
   if (caller) return onOutcome(state, context, number, callUpstream(caller))
   const call = state.processes.next++
-  const progress = beginRequest(context, state.config, call, {
-    type: "get",
-    fail: true,
-    limitMicros: millis(callMillisMax),
-    ...next,
-  })
+  const { host, port, path } = next
+  const target = { host, port, limitMicros: millis(callMillisMax) }
+  const spec: RequestSpec =
+    path === ""
+      ? { type: "call", ...target, request: { type: "container/connect" } }
+      : { type: "get", fail: true, ...target, path }
+  const progress = beginRequest(context, state.config, call, spec)
   if ("code" in progress) onOutcome(state, context, number, curlOutcome(state, number, progress))
   else state.calls.set(call, Object.freeze({ work: number, request: progress }))
 }
 
-/** Version 1 reports a failed call in curl's words. */
-function curlOutcome(state: TeachingServer, number: number, { code, output, errors }: CommandOutput): CallOutcome {
-  if (code === 0) return { status: 200, body: output }
-  const host = state.config.behaviour.calls[responsesOf(state, number).length]?.host ?? ""
-  return { status: 502, body: `${host}: ${errors.replace(/^curl: \(\d+\) /, "")}` }
+/** Version 1 reports a failed HTTP call in curl's words. */
+function curlOutcome(
+  state: TeachingServer,
+  number: number,
+  { code, output, errors, called }: CommandOutput,
+): CallOutcome {
+  const target = state.config.behaviour.calls[responsesOf(state, number).length] as Call
+  if (called?.type === "failed") return { status: 502, body: `${target.host}: ${callError(called, target)}\n` }
+  if (called || (target.isAnyProtocol && errors.endsWith(`error: ${otherProtocol}\n`))) return connectedTo(target)
+  return code === 0
+    ? { status: 200, body: output }
+    : { status: 502, body: `${target.host}: ${errors.replace(/^curl: \(\d+\) /, "")}` }
 }
 
 /** Returns false if the event does not belong to an upstream call. */

@@ -19,6 +19,6 @@ export const initialCounts: RequestCounts = deepFreeze({ ...noRequests, totals: 
 
 const labelsFor = memoised((keys) => requestLabels(names, keys.split(",")))
 
-export const shopMetrics = derived((counts: RequestCounts): Exposition =>
+export const requestMetrics = derived((counts: RequestCounts): Exposition =>
   deepFreeze({ families, labels: labelsFor(Object.keys(counts.totals).join()), values: requestValues(counts) }),
 )

@@ -1,0 +1,230 @@
+import { describe, expect, test } from "vitest"
+import { callerOf } from "./caller.ts"
+import { callsIn } from "./calls.ts"
+import { directoryOf, hostsEntryOf, withEntry } from "./directory.ts"
+
+const service = (name, ports, { namespace = "shop", ...spec } = {}) => ({
+  kind: "Service",
+  metadata: { name, namespace },
+  spec: { selector: { app: name }, ports: [ports].flat().map((port) => (port.port ? port : { port })), ...spec },
+})
+const cluster = [
+  service("web", 80),
+  service("api", 8080, { clusterIP: "10.96.0.9" }),
+  service("payments", 50_051),
+  service("db", 5432),
+  service("cart-redis", 6379),
+  service("kafka", 9092, { clusterIP: "None" }),
+  service("mongo", 27_017, { clusterIP: "None" }),
+  service("collector", [{ port: 8125, protocol: "UDP" }, 4317]),
+  service("search", 9200, { namespace: "tools" }),
+  service("cloud-db", 5432, { selector: undefined, externalName: "db.example.com" }),
+  { kind: "Deployment", metadata: { name: "reports", namespace: "shop" } },
+]
+const directory = directoryOf(cluster)
+
+function callerWith({ env = {}, file, fileName = "app.yaml", isInit = false, name = "web", ...fields }) {
+  const container = {
+    name: "main",
+    env: Object.entries(env).map(([variable, value]) => ({ name: variable, value })),
+    volumeMounts: [{ name: "config", mountPath: "/etc/app" }],
+    ...fields,
+  }
+  const spec = {
+    [isInit ? "initContainers" : "containers"]: [container],
+    volumes: [{ name: "config", configMap: { name: "files" } }],
+  }
+  const objects = {
+    "configmaps/shop/files": { data: file ? { [fileName]: file } : {} },
+    "configmaps/shop/shared": { data: { API_URL: "http://api:8080", DB_HOST: "db" } },
+  }
+  const pod = { metadata: { name, namespace: "shop", labels: { app: name } }, spec }
+  return callerOf(pod, container, { object: (key) => objects[key], automatic: { API_SERVICE_HOST: "10.96.0.9" } })
+}
+
+const summary = ({ kind, protocol, targets, path }) =>
+  `${kind} ${protocol} ${targets.map(({ host, port }) => `${host}:${port}`).join("|")}${path === "/" ? "" : path}`
+const callsOf = (given, known = directory) => callsIn(known)(callerWith(given)).map(summary)
+
+const api = "needed http api:8080"
+const db = "needed connection db:5432"
+
+describe("an address is found", () => {
+  test.each([
+    [{ ANY: "http://api:8080/cart?a=b" }, `${api}/cart`],
+    [{ ANY: "api:8080" }, api],
+    [{ ANY: "dns:///payments:50051" }, "needed http payments:50051"],
+    [{ BACKEND: "api" }, api],
+    [{ API_HOST: "API" }, api],
+    [{ API_HOST: "api.shop.svc.cluster.local." }, "needed http api.shop.svc.cluster.local.:8080"],
+    [{ API_URL: "http://api" }, "needed http api:80"],
+    [{ API_HOST: "http://api", API_PORT: "8080", PORT: "3000" }, api],
+    [{ HOST: "api", PORT: "3000" }, api],
+    [{ NAME: "api", URL: "http://$(NAME):8080" }, api],
+    [{ URL: "http://$(API_SERVICE_HOST):8080" }, "needed http 10.96.0.9:8080"],
+    [{ PGHOST: "db", PGPORT: "5433" }, "needed connection db:5433"],
+    [{ DB_HOST: "db", DB_URL: "postgres://db" }, db],
+    [{ ANY: "jdbc:postgresql://db:5432/shop?ssl=false" }, db],
+    [{ ANY: "postgresql+asyncpg://ada:a:1234@db/shop" }, db],
+    [{ ANY: "ada:secret@tcp(db:5432)/shop" }, db],
+    [{ ANY: "host=db port=5432 user=api dbname=api" }, db],
+    [{ ConnectionStrings__Shop: "Server=tcp:db,5432;Database=api;User Id=sa" }, db],
+    [{ ANY: "cart-redis:6379,abortConnect=false" }, "needed connection cart-redis:6379"],
+    [{ JAVA_OPTS: "-Xmx1g -Dspring.redis.host=cart-redis" }, "needed connection cart-redis:6379"],
+    [{ SPRING_APPLICATION_JSON: '{"db":{"port":5432,"host":"db"}}' }, db],
+    [{ BROKERS: "kafka-0.kafka:9092,kafka-1.kafka:9092" }, "needed connection kafka-0.kafka:9092|kafka-1.kafka:9092"],
+    [{ ANY: "mongodb://mongo-0.mongo,mongo-1.mongo/a" }, "needed connection mongo-0.mongo:27017|mongo-1.mongo:27017"],
+    [{ SEARCH_URL: "https://search.tools:9200" }, "needed https search.tools:9200"],
+  ])("in %j", (env, call) => expect(callsOf({ env })).toEqual([call]))
+
+  test("in each member of a list", () => {
+    expect(callsOf({ env: { UPSTREAMS: "http://api:8080,postgres://db" } })).toEqual([api, db])
+    expect(callsOf({ env: { HOSTS: "api, db" } })).toEqual([api, db])
+  })
+
+  test.each([
+    [["--api-addr=api:8080"], api],
+    [["--db-host", "db", "--db-port", "5432"], db],
+    [["sh", "-c", "echo http://payments:1; exec server --api http://api:8080"], api],
+    [["sh", "-c", "psql -h db -p 5432 -U api"], db],
+  ])("in the arguments %j", (args, call) => expect(callsOf({ args })).toEqual([call]))
+
+  test.each([
+    ["app.yaml", "# url: http://payments:1\nname: payments\nstores:\n- port: 5432\n  host: db\n- port: 1\n", db],
+    ["app.properties", "spring.datasource.url=jdbc:postgresql://db/shop\r\nserver.port=80\r\n", db],
+    ["app.ini", "[server]\nport = 80\n[database]\nhost = db\nport = 5432\n", db],
+    ["app.json", '{\n  "api": {\n    "addr": "api",\n    "port": 8080\n  }\n}', api],
+    [".env", "DB_HOST=db", db],
+    ["db-url", "postgres://db/shop\n", db],
+    ["nginx.conf", "upstream web-api {\n server api:8080;\n}\nserver_name db;\nproxy_pass http://web-api;", api],
+  ])("in the file %s", (fileName, file, call) => expect(callsOf({ file, fileName })).toEqual([call]))
+
+  test("with its place in the manifest", () => {
+    const env = [{ name: "DB", valueFrom: { secretKeyRef: { name: "login", key: "url" } } }]
+    const given = {
+      file: "a: 1\nurl: http://x\n",
+      args: ["run", "y:80"],
+      envFrom: [{ configMapRef: { name: "shared" } }],
+    }
+    const own = callerWith({ env: { A: "z:80" }, ...given }).addresses.map(({ origin }) => origin)
+    expect(own).toMatchObject([
+      { name: "API_URL", field: "data[API_URL]", source: { name: "shared" }, isBulk: true },
+      { name: "DB_HOST" },
+      { name: "A", field: "env[A].value" },
+      { field: "args[1]" },
+      { field: "data[app.yaml]", line: 2 },
+    ])
+    const pod = { metadata: { namespace: "shop" }, spec: {} }
+    const secret = { data: { url: btoa("postgres://ada:p@ss@db/shop\n") } }
+    expect(callerOf(pod, { env }, { object: () => secret }).addresses).toMatchObject([
+      { host: "db", port: 5432, origin: { field: "data[url]", source: { kind: "Secret", name: "login" } } },
+    ])
+  })
+})
+
+test.each([
+  { SELF: "http://web" },
+  { LISTEN_ADDR: "api:8080" },
+  { ADDR: "0.0.0.0:8080", URLS: "http://*:80", OTHER: ":8080" },
+  { CORS_ALLOWED_ORIGINS: "http://api:8080" },
+  { NO_PROXY: "api,db" },
+  { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka:9092" },
+  { POSTGRES_DB: "api", DB_USER: "db", OTEL_SERVICE_NAME: "api", QUEUE_NAME: "payments" },
+  { BACKUP_IMAGE: "db:170", OLD: "db:17" },
+  { BUCKET: "s3://api/files" },
+  { DB_URL: "postgres://${DB_HOST}:5432", API_URL: "http://api-$(MISSING):8080" },
+  { MOOD: "happy", USE_SERVER: "true" },
+])("%j has no call", (env) => expect(callsOf({ env })).toEqual([]))
+
+test.each([
+  ["assistant:80", "outside"],
+  ["https://api.example.com", "outside"],
+  ["https://payments.io", "outside"],
+  ["10.1.2.3:5432", "outside"],
+  ["cloud-db:5432", "outside"],
+  ["api-docs:8080", "outside"],
+  ["localhost:9000", "unused"],
+  ["collector:8125", "unused"],
+  ["collector:4317", "optional"],
+  ["paymants:50051", "needed"],
+  ["payments-svc:50051", "needed"],
+  ["payments:5005", "needed"],
+  ["payments.prod:50051", "needed"],
+  ["payments.shop.cluster.local:50051", "needed"],
+  ["search:9200", "needed"],
+  ["redis:6379", "needed"],
+  ["reports:80", "needed"],
+])("a call to %s is %s", (address, kind) => {
+  expect(callsOf({ env: { PEER: address } }).map((call) => call.split(" ")[0])).toEqual([kind])
+})
+
+test("traces and metrics are optional, but a prefix of all names does not make them so", () => {
+  const known = directoryOf([service("otel-shop-api", 80), service("otel-shop-jaeger", 80)])
+  const env = { API_HOST: "otel-shop-api", UI_HOST: "otel-shop-jaeger" }
+  expect(callsOf({ name: "otel-shop-web", env }, known)).toEqual([
+    "needed http otel-shop-api:80",
+    "optional http otel-shop-jaeger:80",
+  ])
+  expect(callsOf({ env: { METRICS_URL: "http://api:8080", SENTRY_DB_HOST: "db" } })).toEqual([
+    "optional http api:8080",
+    db,
+  ])
+})
+
+test("an address that has replaced a working one is called, but not one that came first", () => {
+  const [working, changed] = ["db", "elsewhere.example.com"].map((host) => ({ env: { DB_HOST: host, B_HOST: "x" } }))
+  const after = (...versions) =>
+    versions.reduce((known, each) => withEntry(known, hostsEntryOf(callerWith(each))), directory)
+  const kinds = (known) => callsOf(changed, known).map((call) => call.split(" ")[0])
+  expect(kinds(after(working, changed))).toEqual(["needed", "outside"])
+  expect(kinds(after(changed, working))).toEqual(["outside", "outside"])
+})
+
+test("an init container waits for stores and for what its command names", () => {
+  const env = { API_URL: "http://api:8080", DB_HOST: "db", PAYMENTS: "payments:50051" }
+  expect(
+    callsOf({ isInit: true, env, args: ["until wget $PAYMENTS && nc -z -w 2 cart-redis 6379; do :; done"] }),
+  ).toEqual([
+    "unused http api:8080",
+    "start connection db:5432",
+    "start http payments:50051",
+    "start connection cart-redis:6379",
+  ])
+})
+
+test("a store makes no call that comes with a whole ConfigMap", () => {
+  const envFrom = [{ configMapRef: { name: "shared" } }]
+  expect(callsOf({ envFrom })).toEqual([api, db])
+  expect(callsOf({ name: "db", envFrom })).toEqual(["unused http api:8080"])
+})
+
+describe("ORRERY_CALLS", () => {
+  const stating = (text) => ({ env: { API_URL: "http://api.shop:8080", ORRERY_CALLS: text } })
+
+  test.each([
+    ["api=optional", ["optional http api.shop:8080"]],
+    ["API_URL = Unused", ["unused http api.shop:8080"]],
+    ["api=start,api=needed", ["start http api.shop:8080", "needed http api.shop:8080"]],
+    ["api=outside db", ["outside http api.shop:8080", db]],
+    ["api:8080=unused,\nredis://cart-redis=start", ["unused http api.shop:8080", "start connection cart-redis:6379"]],
+    ["api=unused,nowhere:81/a", ["unused http api.shop:8080", "needed http nowhere:81/a"]],
+    ["api=unused,tcp://payments:50051", ["unused http api.shop:8080", "needed connection payments:50051"]],
+  ])("%j", (text, calls) => {
+    expect([callsOf(stating(text)), callerWith(stating(text)).problems]).toEqual([calls, []])
+  })
+
+  test.each([
+    ["api=optinal", "probably optional"],
+    ["api=", 'the kind after "=" must be'],
+    ["api=optional;db=unused", "with commas between entries"],
+    ["API_ADDR=unused", "no variable API_ADDR with an address"],
+    ["optional", "as in db=optional"],
+    ["api:optional", "an address must look like"],
+    ["db:99999", "an address must look like"],
+    ["s3://ada:secret@bucket", '"s3://bucket" in'],
+  ])("%j is ignored, and the other entries count", (entry, problem) => {
+    const given = stating(`${entry},db`)
+    expect(callerWith(given).problems).toEqual([expect.stringContaining(problem)])
+    expect(callsOf(given)).toEqual(["needed http api.shop:8080", db])
+  })
+})
