@@ -7,6 +7,7 @@ import { parseArgs } from "node:util"
 import { compareWith, generateIn, takesBaseline } from "./baseline.ts"
 import { meets, type Bench, type Measurement } from "./bench.ts"
 import { answers } from "./benches/answers.ts"
+import { calls } from "./benches/calls.ts"
 import { feedback } from "./benches/feedback.ts"
 import { figures } from "./benches/figures.ts"
 import { firstVisit } from "./benches/first-visit.ts"
@@ -61,6 +62,7 @@ const benches: readonly Bench[] = [
   ...serve,
   ...terminal,
   ...traffic,
+  ...calls,
   ...programs,
 ]
 

@@ -63,7 +63,7 @@ function callLines(callers: readonly Caller[], directory: Directory | null): rea
       ? ["stand-ins call nothing in this cluster, because its profile is older than 7. They do in a new cluster"]
       : []
   const calls = callers.flatMap((caller) => callsIn(directory)(caller))
-  if (callers.length === 1 && calls.every(({ kind }) => kind === "unused")) return []
+  if (new Set(callers.map(({ workload }) => workload)).size === 1 && calls.every(({ kind }) => kind === "unused")) return []
   const outside = firstFew(calls.filter(({ kind }) => kind === "outside").map(({ address }) => address.host))
   return [
     "for each request, a stand-in calls every address that its manifest gives it. " +

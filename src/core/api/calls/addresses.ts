@@ -19,7 +19,7 @@ interface Setting {
 
 /** `key=value`, `key: value`, `"key": "value"` and `<key>value`. The value is not consumed, because it can hold further settings. */
 const assignment =
-  /(?<![\w.-])([\w.-]+(?: Source)?)["']?(?: *= *|: +|:(?=")|>)["'[]*(?=([^\s"';<\]]*(?:, +[\w.-]+(?=,|$))*))/gi
+  /(?<![\w.-])([\w.-]+(?: Source)?)["']?(?: *= *|: +|:(?=")|>)["'[]*(?=([\w.-]+(?:, +[\w.-]+)+$|[^\s"';<\]]*))/gi
 /** `key value;`, as nginx writes it. */
 const directive = /^\s*(\w+) +([^\s=:]+?);?\s*$/
 
@@ -45,6 +45,9 @@ interface Candidate {
 const blockOf = ({ block, origin }: Line, { index }: Pick<Setting, "index">): string =>
   block === variablesBlock && index > 0 ? origin.field : block
 
+/** A smaller number after a name is more likely a version, as in postgres:17. */
+const isLikelyPort = (port: number): boolean => port >= 80 || [21, 22, 25, 53].includes(port)
+
 const notHosts = /^(true|false|yes|no|on|off|none|null|nil|auto|enabled|disabled|default|0\.0\.0\.0)$/
 
 /** The hosts of a setting whose value is a bare name, or a list of them. SQL Server writes its port after a comma. */
@@ -54,8 +57,9 @@ function bareHostsIn(line: Line, setting: Setting): readonly Candidate[] {
   const hosts = list.toLowerCase().split(/, */)
   if (!hosts.every(isHost)) return []
   const isCertain = namesHost(key) || /\.svc(\.|$)/.test(list)
-  // A file is full of words, such as labels and names of sections.
-  if (!isCertain && (line.origin.type === "file" || namesSomethingElse(key) || list !== list.toLowerCase())) return []
+  // Files and connection strings are full of words, such as labels and names of databases.
+  const standsAlone = line.origin.type !== "file" && blockOf(line, setting) === line.block
+  if (!isCertain && (!standsAlone || namesSomethingElse(key) || list !== list.toLowerCase())) return []
   return hosts.map((host) => ({
     form: { host, ...(isPort(Number(port)) && { port: Number(port) }) },
     key,
@@ -76,7 +80,8 @@ export function addressesIn(texts: readonly GivenText[]): readonly Address[] {
     for (const { form, index } of found) {
       const setting = settings.findLast((each) => each.index < index)
       const key = setting?.key ?? /^\s*(\w+)\s/.exec(rest)?.[1] ?? ""
-      candidates.push({ form, key, line, block: blockOf(line, setting ?? { index: 0 }) })
+      if (form.protocol || isLikelyPort(form.port ?? 80) || namesHost(key))
+        candidates.push({ form, key, line, block: blockOf(line, setting ?? { index: 0 }) })
     }
     for (const setting of settings) {
       const port = Number.parseInt(setting.value)

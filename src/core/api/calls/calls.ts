@@ -76,8 +76,8 @@ function callOf({ address, named, port, protocol }: Placed, kind: CallKind): Cal
 function assumedCall(placed: Placed, context: Context): Call | [] {
   const { address, named, service } = placed
   const { caller, directory, ownServices } = context
-  const isOwn = service ? ownServices.includes(service) : named?.name === caller.workload
-  if (isOwn) return []
+  if (service && ownServices.includes(service)) return []
+  if (!service && named?.name === caller.workload) return address.isWord ? [] : callOf(placed, "unused")
   const isInside = service
     ? leadsInside(service, directory)
     : !address.isWord && named !== undefined && resemblesCluster(named, address.port, directory)

@@ -18,15 +18,12 @@ const member = String.raw`${host}(?::\d{1,5})?`
 const url = String.raw`(?<![\w+])(?<scheme>[a-z][\w+]*):\/\/\/?(?:[^\s"'/,]*@)?(?<members>${member}(?:,${member}(?![\w.-]*:\/))*)(?![\w.$%{-]|:[\w$%{])(?<path>\/[^\s"'\x60,;?#)<]*)?(?:\?[^\s"',]*)?`
 /** A URL whose host is a placeholder must not be read as something else. */
 const otherUrl = String.raw`\/\/[^\s"',]*`
-const pair = String.raw`(?<![\w./$\{%-])(?<pair>${host}:\d{2,5})(?![\w@-]|\.\w|:\d)(?<pairPath>\/[^\s"'\x60,;?#)<]*)?`
+const pair = String.raw`(?<![\w./$\{%-])(?<pair>${host}:\d{1,5})(?![\w@-]|\.\w|:\d)(?<pairPath>\/[^\s"'\x60,;?#)<]*)?`
 const anyForm = new RegExp(`${url}|${otherUrl}|${pair}`, "gi")
 const bareHost = new RegExp(`^${host}$`, "i")
 
 const portMax = 65_535
 export const isPort = (port: number): boolean => Number.isInteger(port) && port > 0 && port <= portMax
-
-/** A smaller number after a name is more likely a version, as in postgres:17. */
-const isLikelyPort = (port: number): boolean => port >= 80 || [21, 22, 25, 53].includes(port)
 
 export const isHost = (text: string): boolean => bareHost.test(text)
 
@@ -42,10 +39,7 @@ function formsOf({
   pair: hostAndPort,
   pairPath,
 }: Partial<Record<string, string>>): readonly Form[] {
-  if (hostAndPort !== undefined) {
-    const form = { ...memberOf(hostAndPort), ...(pairPath && { path: pairPath }) }
-    return isLikelyPort(form.port ?? 0) ? [form] : []
-  }
+  if (hostAndPort !== undefined) return [{ ...memberOf(hostAndPort), ...(pairPath && { path: pairPath }) }]
   const known = schemeOf(scheme)
   const { protocol, port: usualPort } = known ?? {}
   const details = { ...(protocol && { protocol }), ...(usualPort && { usualPort }), ...(path && { path }) }
