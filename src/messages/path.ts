@@ -182,6 +182,7 @@ export const pathLines = {
   "path/labels-of": "labels of {{nodes}}",
   "path/last-heartbeat": "last heartbeat",
   "path/last-log": "log",
+  "path/more-calls": "further calls",
   "path/left-of": "left of {{hard}}",
   "path/listens-on": "listens on",
   "path/matching-pods": "Pods with these labels",

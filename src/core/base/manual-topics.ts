@@ -25,6 +25,7 @@ const fieldRules: Rules = [
 
 /** By the text of a message, whichever program printed it. */
 const messageRules: Rules = [
+  [/ORRERY_CALLS|assumed to be outside the cluster/, "own-system"],
   [/\bimage\b.* is not simulated|stand-in|placeholder/, standInTopic],
   [/is not simulated and has no effect/, "configuration#settings-that-take-effect"],
   [/Grafana|Prometheus Operator|remote_(read|write)|_sd_configs/, "monitoring#what-is-not-simulated"],

@@ -76,7 +76,7 @@ export function roundsOf(servers: readonly string[], config: ResolverConfig, isM
   const attempt: readonly QueryRound[] = isMusl
     ? [{ servers, waitMicros: Math.floor(timeout / count) as Micros }]
     : servers.map((server) => ({ servers: [server], waitMicros: timeout }))
-  return Array.from({ length: count }, () => attempt).flat()
+  return Array.from({ length: count * attempt.length }, (_, i) => attempt[i % attempt.length] as QueryRound)
 }
 
 /**

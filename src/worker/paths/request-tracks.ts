@@ -11,18 +11,16 @@ import { allRules } from "../../teaching/path/service/routes.ts"
 import { unreached, upToEnd } from "../../teaching/path/tracks.ts"
 import type { CapturedRequest } from "../observers/packets/captured-request.ts"
 import type { ConnectionTrace } from "../observers/packets/connection-trace.ts"
-import { describeRequest, dnsQueryIn, isTlsHello } from "../observers/packets/payloads.ts"
+import { isTlsHello } from "../observers/packets/payloads.ts"
 import { balancerGates, connectionGates } from "./connection-gates.ts"
 import { hostIn, nameGate } from "./name-gate.ts"
 import { proxyGates } from "./proxy-gates.ts"
 import { callsOf, failedHop, hopWords, podAt } from "./sent.ts"
+import { callRows, hasFailed, isLookup, labelOf, serverCallsOf, type ServerCall } from "./server-calls.ts"
 
 /** The request, and the calls that have made it fail. */
-const tracksMax = 3
+const tracksMax = 10
 const logLines = 60
-
-const isLookup = ({ departure }: ConnectionTrace): boolean => dnsQueryIn(departure.payload) !== undefined
-const hasFailed = ({ state, reply }: ConnectionTrace): boolean => state === "failed" || reply?.isError === true
 
 /**
  * A request as one track, also through a proxy. If its server has answered with an error after a call of its own has
@@ -67,21 +65,14 @@ function tracksOf(
   const isDrawn = (gate: Gate, i: number): boolean =>
     (gate.name !== "network" || gate.state === "stopped") && gates.findIndex((each) => each.name === gate.name) === i
   const own: Track = { ...track, gates: gates.filter(isDrawn) }
-  const last = call.at(-1)
-  if (!last) return [own]
-  const callTitle = describeRequest(last.departure.payload, last.departure.to).replace(
-    /^DNS A( and AAAA)? ([^.]+).*/,
-    "$2",
-  )
-  return [...tracksOf(call, `${last.clientPlace.name || last.clientPlace.host} → ${callTitle}`, room - 1, ctx), own]
+  return call.length === 0 ? [own] : [...tracksOf(call, labelOf(call, ctx), room - 1, ctx), own]
 }
 
-/** The server's last call with the lookups before it, if that call has failed. */
-function failedCall(trace: ConnectionTrace): readonly ConnectionTrace[] {
-  const calls = callsOf(trace)
-  const start = calls.slice(0, -1).findLastIndex((each) => !isLookup(each)) + 1
-  const last = calls.at(-1)
-  return last && hasFailed(last) ? calls.slice(start) : []
+/** The call that the server began last, if it has failed. */
+function failedCall(trace: ConnectionTrace): ServerCall {
+  const call = serverCallsOf(trace).at(-1) ?? []
+  const last = call.at(-1)
+  return last && hasFailed(last) ? call : []
 }
 
 /** A client that rejects a certificate closes the connection, and nothing records why. */
@@ -123,9 +114,12 @@ function responseGate(
     return { name: "response", state: "waiting", sentences: [words("no-answer-yet")] }
   const { kind, name, host, address } = (answering.reply ? answering : sent).serverPlace ?? {}
   const about = { server: (kind === "pod" ? name : host) ?? sent.departure.to.address, answer: reply.text }
-  if (!reply.isError)
-    return { name: "response", state: "passed", word: reply.result, sentences: [words("answered", about)] }
   const pod = podAt(address ?? "", ctx)
+  const calls = callRows(answering, ctx)
+  if (!reply.isError) {
+    const evidence = pod && calls.length > 0 ? { cards: [cardOf(pod)] as const, rows: calls } : undefined
+    return { name: "response", state: "passed", word: reply.result, sentences: [words("answered", about)], evidence }
+  }
   const lines = pod?.spec.containers.flatMap((container) => ctx.runtime?.log(pod, container.name, logLines) ?? []) ?? []
   // The last line may be another request's.
   const { path } = answering.departure.payload as { readonly path?: string }
@@ -134,6 +128,7 @@ function responseGate(
   const rows = [
     alone(fact(words("answers"), reply.text), true),
     ...(line === undefined ? [] : [alone(fact(words("last-log"), line))]),
+    ...calls,
   ]
   const evidence = pod && {
     cards: [cardOf(pod)] as const,

@@ -96,17 +96,18 @@ export function beginRequest(
   process: number,
   spec: RequestSpec,
 ): Request | CommandOutput {
-  const known = spec.type === "resolve" ? undefined : addressOf(context, config, spec.host)
+  const files = filesOf(context, config)
+  const known = spec.type === "resolve" ? undefined : addressOf(files, config, spec.host)
   const request = newRequest(context, process, spec, known ?? "")
   const limitMicros = firstLimitOf(spec)
   if (limitMicros !== undefined) armTimeout(context, process, request.question, limitMicros)
   if (known !== undefined) return connect(context, config, process, request)
-  const resolver = resolverOf(filesOf(context, config))
+  const resolver = resolverOf(files)
   const isMusl = usesLibc(spec) && hasMusl(config)
   const candidates = candidatesOf(spec.host, resolver, isMusl)
   const wantsOneType = spec.type === "resolve" && (spec.record !== undefined || parseAddress(spec.host) !== undefined)
   const aaaa = wantsOneType || !asksForAaaa(context) ? "never" : aaaaQueryOf(resolver, isMusl)
-  return queryDns(context, config, process, { ...request, candidates, aaaa, isMusl })
+  return queryDns(context, config, process, { ...request, candidates, aaaa, isMusl }, resolver)
 }
 
 function firstLimitOf(spec: RequestSpec): number | undefined {
@@ -141,10 +142,10 @@ const newRequest = ({ now }: Context, process: number, spec: RequestSpec, addres
 })
 
 /** Resolves a host without DNS: an IP address, the Pod's own names, or an entry in /etc/hosts. */
-function addressOf(context: Context, config: RequestSource, host: string): string | undefined {
+function addressOf(files: FileSystem, config: RequestSource, host: string): string | undefined {
   const { address, env } = config
   if (isLoopbackName(host) || host === env["HOSTNAME"]) return address
-  return parseAddress(host)?.family === 4 ? host : inHosts(filesOf(context, config).read("/etc/hosts") ?? "", host)
+  return parseAddress(host)?.family === 4 ? host : inHosts(files.read("/etc/hosts") ?? "", host)
 }
 
 const armTimeout = (context: Context, process: number, question: number, micros: number): void =>
@@ -156,15 +157,14 @@ const armTimeout = (context: Context, process: number, question: number, micros:
 
 const resolverOf = (files: FileSystem): ResolverConfig => parseResolvConf(files.read("/etc/resolv.conf") ?? "")
 
-function roundsFor({ spec, isMusl = false }: Request, files: FileSystem): readonly QueryRound[] {
-  const resolver = resolverOf(files)
+function roundsFor({ spec, isMusl = false }: Request, resolver: ResolverConfig): readonly QueryRound[] {
   const servers = spec.type === "resolve" && spec.server ? [spec.server] : resolver.servers
   return roundsOf(servers.length > 0 ? servers : ["127.0.0.1"], resolver, isMusl)
 }
 
 /** The name server that was queried last. */
 const serverOf = (request: Request, files: FileSystem): string =>
-  roundsFor(request, files)[Math.max(0, request.tries - 1)]?.servers[0] ?? ""
+  roundsFor(request, resolverOf(files))[Math.max(0, request.tries - 1)]?.servers[0] ?? ""
 
 function questionOf({ spec, question: id, aaaa, firstAnswer }: Request, name: string): DnsQuery {
   if (spec.type === "resolve" && spec.record === "SRV") return { id, name, type: "SRV" }
@@ -174,9 +174,15 @@ function questionOf({ spec, question: id, aaaa, firstAnswer }: Request, name: st
 }
 
 /** Begins the next round of queries for the current candidate name, or gives up after the last. */
-function queryDns(context: Context, config: RequestSource, process: number, request: Request): Request | CommandOutput {
+function queryDns(
+  context: Context,
+  config: RequestSource,
+  process: number,
+  request: Request,
+  resolver = resolverOf(filesOf(context, config)),
+): Request | CommandOutput {
   const [name] = request.candidates
-  const round = roundsFor(request, filesOf(context, config))[request.tries]
+  const round = roundsFor(request, resolver)[request.tries]
   if (name === undefined || !round) {
     cancelRequestTimers(context, process)
     tapOf(context)?.unresolved(context, config.address, request.spec.host)

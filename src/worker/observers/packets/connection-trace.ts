@@ -20,8 +20,10 @@ import { attachmentOf, placeOn, socketOwner, uplinkOf } from "./places.ts"
 import { routingHops, socketText, type HopDraft } from "./routing-hops.ts"
 import { decapsulationHop, encapsulationHops, outerAddresses } from "./tunnel-hops.ts"
 
-/** A connection with this many hops and upstream connections takes no more upstream connections. Twice as many mean a loop. */
-const entriesMax = 60
+/** So many hops mean a loop. */
+const hopsMax = 120
+/** A server's further connections are not recorded. A call can take five: one for each search domain, and its own. */
+const upstreamsMax = 250
 
 const reversed = ({ source, destination }: PacketAddresses): PacketAddresses => ({
   source: destination,
@@ -64,6 +66,7 @@ export class ConnectionTrace {
   #rewritten = new Map<HostId, PacketAddresses>()
   /** The host that has the packet or last sent it, and whether it has routed it. */
   #host: Host
+  #upstreams = 0
   #isRouted = false
   /** Set while the packet is in a tunnel. */
   #outer: OuterHeader | undefined
@@ -171,7 +174,7 @@ export class ConnectionTrace {
     if (this.state === "answered") return
     // A frozen machine or process has resumed.
     if (this.state === "failed") this.state = this.reply ? "returning" : "travelling"
-    if (this.entries.length >= 2 * entriesMax)
+    if (this.entries.length - this.#upstreams >= hopsMax)
       return this.#add(now, { kind: "loop", place: uplinkOf(host), failure: "loop" })
     if (host.id !== this.#host.id) {
       this.#through.push(uplinkOf(this.#host))
@@ -204,7 +207,10 @@ export class ConnectionTrace {
 
   /** Adds a connection that the server opened. Returns false if there are too many. */
   addUpstream(upstream: ConnectionTrace): boolean {
-    return this.entries.length < entriesMax && this.entries.push(upstream) > 0
+    if (this.#upstreams >= upstreamsMax) return false
+    this.#upstreams++
+    this.entries.push(upstream)
+    return true
   }
 
   /** Whether the packet passes no interface between its client and its server. */
