@@ -84,7 +84,10 @@ export const builder = {
     host: "Host",
     fromRules: "from its rules",
     rps: "Requests per second",
+    method: "Method",
     path: "Path",
+    body: "Body",
+    bodyHint: "name=value, or JSON",
   },
   repository: {
     title: "Git repository",

@@ -21,6 +21,9 @@ const trafficRefused = {
   "flow/total": "the total rate would be {{total}} req/s, and the limit is {{max}}",
   "flow/id": "the name must be at most 40 lowercase letters, digits and hyphens",
   "flow/path": "the path must start with /, contain no spaces and have at most 200 characters",
+  "flow/method": "the method must be one of {{methods}}",
+  "flow/bodiless": "a {{method}} request has no body: use POST, PUT or PATCH",
+  "flow/body": "the body must have at most {{max}} characters",
   "flow/timeout": "the timeout must be from {{min}} to {{max}} ms",
   "flow/target": "the target must be NAME[:PORT], IP[:PORT] or node:PORT (the default port is 80)",
   "flow/outside":

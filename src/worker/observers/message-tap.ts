@@ -36,7 +36,7 @@ const isResponse = (body: Body): body is ExchangeResponse => "passed" in body
 function exchangeLabel(body: Exchange | ExchangeResponse): string {
   if (body.type === "exchange/failed") return body.error.code
   if (body.type === "container/outcome") return body.result.type === "http" ? String(body.result.status) : ""
-  return `GET ${body.type === "container/get" ? body.path : ""}`
+  return body.type === "container/get" ? `${body.method ?? "GET"} ${body.path}` : "GET "
 }
 
 /**

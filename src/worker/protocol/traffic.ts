@@ -3,6 +3,7 @@ import type { PolicyDrop } from "../../machine/net/policy-rules.ts"
 import type { FlowSpec } from "../../world/traffic/flows.ts"
 
 export { percentile } from "../../world/traffic/buckets.ts"
+export { bodyLengthMax, methods, takesBody, targetWithMethod, type Method } from "../../world/traffic/methods.ts"
 export type { FlowSpec, TrafficInput } from "../../world/traffic/flows.ts"
 
 /** Changes in the simulated user traffic. */

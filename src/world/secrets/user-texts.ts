@@ -7,7 +7,7 @@ import { isScenarioInput } from "../scenarios/inputs.ts"
 import type { WrittenScript } from "../scenarios/script/written.ts"
 
 /** The other fields of an input are IDs, numbers and names of machines. */
-const textFields: readonly string[] = ["line", "stdin", "text", "url", "target", "path"]
+const textFields: readonly string[] = ["line", "stdin", "text", "url", "target", "path", "body"]
 
 const textEntriesOf = ({ body }: Input): readonly (readonly [string, string])[] =>
   Object.entries(isScenarioInput(body) ? {} : body).filter(

@@ -1,4 +1,5 @@
 import type { Json } from "../../core/base/json.ts"
+import { memoised } from "../../core/base/memo.ts"
 import { Table } from "../../core/base/table.ts"
 import type { Micros } from "../../core/base/time.ts"
 import { noteFlow } from "../../machine/net/conntrack.ts"
@@ -36,6 +37,7 @@ import {
 import type { FlowState, InFlightRequest, TrafficState } from "./types.ts"
 import { cacheResponse, lookUp, failQuery, type DnsEntry } from "./dns-cache.ts"
 import { countResponse, exporterPort, serveMetrics } from "./exporter.ts"
+import { bodyLengthMax, methodOf } from "./methods.ts"
 import type { Trace } from "./traces.ts"
 
 declare module "../../core/sim/types.ts" {
@@ -274,12 +276,30 @@ const stepsOf = ({ host, now }: Context, route: RoutingResult, to: RequestPath["
 
 const endpointOf = (route: RoutingResult): string => (route.type === "to" ? hostPortOf(route.to) : "")
 
+const headersFor = memoised(
+  (body) =>
+    Object.freeze({ "content-type": isJsonDocument(body) ? "application/json" : "application/x-www-form-urlencoded" }),
+  100,
+  bodyLengthMax,
+)
+
+function isJsonDocument(text: string): boolean {
+  try {
+    JSON.parse(text)
+    return true
+  } catch {
+    return false
+  }
+}
+
 const requestOf = ({ address }: TrafficState, { spec }: FlowState, number: number): ExchangeRequest => ({
   type: "container/get",
   tag: `${spec.id}/${number}`,
   path: spec.path,
   agent,
   client: address,
+  ...(methodOf(spec) !== "GET" && { method: methodOf(spec) }),
+  ...(spec.body !== undefined && { body: spec.body, headers: headersFor(spec.body) }),
   ...(spec.entrance?.host && { host: spec.entrance.host }),
   ...(spec.entrance?.tls && { tls: true }),
 })
@@ -372,7 +392,8 @@ function onExchangeFailed(state: TrafficState, context: Context, { tag, error, p
   const { flow, number, open } = found
   // The reused keep-alive connection had been closed by the server. Retry on another connection, as Go's client does
   // for an idempotent request.
-  if (error.code === "reset" && open.reused && !flow.spec.retry) {
+  const isIdempotent = ["GET", "HEAD"].includes(methodOf(flow.spec))
+  if (error.code === "reset" && open.reused && !flow.spec.retry && isIdempotent) {
     currentBucket(flow, context).retried++
     return attempt(state, context, flow, number, open)
   }

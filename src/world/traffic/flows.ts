@@ -3,12 +3,13 @@ import { because, type Reason } from "../../core/base/reason.ts"
 import { minutes } from "../../core/base/time.ts"
 import { addressPool } from "../../kubernetes/cloud/load-balancer.ts"
 import { clusterDns } from "../../machine/net/resolver.ts"
+import { bodyLengthMax, methodOf, methods, takesBody, type RequestContent } from "./methods.ts"
 
 /**
  * A traffic flow: requests sent at a steady rate regardless of their outcomes. This is an open load model, as in
  * vegeta.
  */
-export interface FlowSpec {
+export interface FlowSpec extends RequestContent {
   readonly id: string
   /**
    * Where to send the requests: a Service ("web", "web.shop", "web.shop.svc.cluster.local:8080"), an address
@@ -19,7 +20,7 @@ export interface FlowSpec {
   readonly rate: number
   /** The default depends on the cluster's profile. */
   readonly arrivals?: Arrivals
-  /** By default, a request is repeated only if its reused connection was reset, as Go's HTTP client does. */
+  /** By default, only a GET or HEAD is repeated, if its reused connection was reset, as Go's HTTP client does. */
   readonly retry?: Retry
   readonly path: string
   /** The timeout for each try. */
@@ -99,6 +100,7 @@ export const noFlows: RunningFlows = Object.freeze({})
 
 type Refusal =
   | ReturnType<typeof refusalOfSpec>
+  | ReturnType<typeof refusalOfContent>
   | Reason<"flow/none" | "flow/rate" | "flow/total" | "flow/taken" | "flow/many">
 export type TrafficReason = NonNullable<Refusal>
 
@@ -115,7 +117,15 @@ export function refusalOf(running: RunningFlows, input: TrafficInput): Refusal {
   if (input.type === "traffic/rate") return undefined
   if (runs) return because("flow/taken", { id: input.id })
   if (others.length >= flowsMax) return because("flow/many", { max: flowsMax })
-  return refusalOfSpec(input)
+  return refusalOfContent(input) ?? refusalOfSpec(input)
+}
+
+function refusalOfContent(content: RequestContent): Reason<"flow/method" | "flow/bodiless" | "flow/body"> | undefined {
+  const method = methodOf(content)
+  if (!methods.includes(method)) return because("flow/method", { methods: methods.join(", ") })
+  if (content.body === undefined) return undefined
+  if (!takesBody(method)) return because("flow/bodiless", { method })
+  return content.body.length > bodyLengthMax ? because("flow/body", { max: bodyLengthMax }) : undefined
 }
 
 function refusalOfSpec({

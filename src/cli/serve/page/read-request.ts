@@ -4,6 +4,7 @@ import { oneOf, booleanShape, integerShape } from "../../../core/base/shape/scal
 import { either, scalar, type Shape } from "../../../core/base/shape/shape.ts"
 import type { Action, WorkerRequest, TerminalRequest } from "../../../worker/protocol/protocol.ts"
 import { arrivalPatterns, triesMax } from "../../../world/traffic/flows.ts"
+import { methods } from "../../../world/traffic/methods.ts"
 
 const string = scalar({}, (value) => (typeof value === "string" ? value : undefined), "a string")
 const none = scalar({}, (value) => (value === null ? true : undefined), "null")
@@ -47,7 +48,9 @@ const actions: Readonly<Record<Action["type"], Shape<unknown>>> = {
     id: string,
     rate: count,
     target: string,
+    method: optional(oneOf(...methods)),
     path: string,
+    body: optional(string),
     timeoutMillis: count,
     from: oneOf("inside", "outside"),
     keepAlive: booleanShape,

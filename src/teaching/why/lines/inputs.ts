@@ -6,6 +6,7 @@ import type { BrowserInput } from "../../../commands/browser/contract.ts"
 import { isBrowserInput } from "../../../commands/browser/inputs.ts"
 import type { GatewayInput } from "../../../world/cluster/gateway.ts"
 import { isTrafficInput, type TrafficInput } from "../../../world/traffic/flows.ts"
+import { targetWithMethod } from "../../../world/traffic/methods.ts"
 import type { Message } from "../message.ts"
 import { onlyReads } from "../../../core/base/reading-commands.ts"
 
@@ -69,7 +70,7 @@ const lineOfTraffic = (input: TrafficInput): Message => ({
   about: {
     id: input.id,
     ...(input.type === "traffic/stop" ? {} : { rate: input.rate }),
-    ...(input.type === "traffic/start" ? { target: input.target } : {}),
+    ...(input.type === "traffic/start" ? { target: targetWithMethod(input) } : {}),
   },
   subject: "hosts/users",
   tone: "learner",

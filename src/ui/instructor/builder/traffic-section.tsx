@@ -1,6 +1,7 @@
 import type { ReactNode } from "react"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { text } from "../../../core/base/json-path.ts"
+import { methods, takesBody } from "../../../worker/protocol/traffic.ts"
 import { NumberField, SelectField, TextField } from "../../widgets/form-fields.tsx"
 import { addonEdits, flowTo } from "./additions.ts"
 import { t } from "./builder-text.ts"
@@ -36,7 +37,8 @@ function FlowFields({
   flow,
   index,
 }: ModelProps & { readonly flow: JsonObject; readonly index: number }): ReactNode {
-  const { name, to, rps, host, path } = flow
+  const { name, to, rps, host, path, body } = flow
+  const method = text(flow["method"]) || (body === undefined ? "GET" : "POST")
   const isRouted = /^(ingress|gateway)\//.test(text(to))
   const set = (field: string, value: string | number | undefined): void =>
     editSpec([["traffic", index, field], value || undefined])
@@ -53,6 +55,14 @@ function FlowFields({
     )
     editSpec(...edits, ...addonEdits(spec, [chosen]))
   }
+  const chooseMethod = (chosen: string): void =>
+    editSpec(
+      [["traffic", index, "method"], chosen === "GET" ? undefined : chosen],
+      [["traffic", index, "body"], takesBody(chosen) ? body : undefined],
+    )
+  // Without its body, a flow that names no method would go back to GET, and the field would vanish while it is edited.
+  const setBody = (value: string): void =>
+    editSpec([["traffic", index, "method"], method], [["traffic", index, "body"], value || undefined])
   return (
     <fieldset aria-label={text(name)} className="flex min-w-0 flex-wrap gap-3">
       <SelectField
@@ -71,6 +81,13 @@ function FlowFields({
           onChange={(value) => set("host", value)}
         />
       )}
+      <SelectField
+        className="w-28"
+        label={t("cluster>method")}
+        value={method}
+        options={methods.map((each) => [each, each])}
+        onChange={chooseMethod}
+      />
       <TextField
         className="flex-[1_1_6rem]"
         label={t("cluster>path")}
@@ -78,6 +95,15 @@ function FlowFields({
         value={text(path)}
         onChange={(value) => set("path", value)}
       />
+      {takesBody(method) && (
+        <TextField
+          className="flex-[2_1_10rem]"
+          label={t("cluster>body")}
+          placeholder={t("cluster>bodyHint")}
+          value={text(body)}
+          onChange={setBody}
+        />
+      )}
       <NumberField
         className="w-32"
         label={t("cluster>rps")}

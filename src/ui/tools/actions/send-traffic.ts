@@ -35,7 +35,9 @@ export function startAgain({
   id,
   target,
   rate,
+  method,
   path,
+  body,
   timeoutMillis: timeout,
   from,
   keepAlive,
@@ -56,6 +58,8 @@ export function startAgain({
     ...(failOn4xx && { failOn4xx }),
     ...(arrivals && { arrivals }),
     ...(retry && { retry }),
+    ...(method && { method }),
+    ...(body !== undefined && { body }),
   })
 }
 

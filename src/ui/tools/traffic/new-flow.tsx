@@ -1,5 +1,5 @@
 import { useId, useState, type FormEvent } from "react"
-import type { FlowSpec } from "../../../worker/protocol/traffic.ts"
+import { bodyLengthMax, methods, takesBody, type FlowSpec, type Method } from "../../../worker/protocol/traffic.ts"
 import { applyFirstExample } from "../editor/load-example.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useText } from "../../widgets/text.ts"
@@ -45,7 +45,9 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
   const first = useOffered() ?? "web"
   const [target, setTarget] = useState("")
   const [rate, setRate] = useState("10")
+  const [method, setMethod] = useState<Method>("GET")
   const [path, setPath] = useState("/")
+  const [body, setBody] = useState("")
   const [from, setFrom] = useState<FlowSpec["from"]>("inside")
   const [keepAlive, setKeepAlive] = useState(false)
   const [failOn4xx, setFailOn4xx] = useState(true)
@@ -53,6 +55,8 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
     event.preventDefault()
     const id = start({
       ...parseTarget(target.trim() || first, path),
+      ...(method !== "GET" && { method }),
+      ...(takesBody(method) && body !== "" && { body }),
       rate: Number(rate),
       from,
       keepAlive,
@@ -94,15 +98,39 @@ export function NewFlow({ onStarted }: { readonly onStarted?: (id: string) => vo
           onChange={(event) => setRate(event.currentTarget.value)}
         />
       </label>
-      <label className="flex items-center gap-1.5">
-        {t("traffic>path")}
-        <input
-          value={path}
-          required
-          className={`${field} w-24 font-mono`}
-          onChange={(event) => setPath(event.currentTarget.value)}
-        />
-      </label>
+      <div className="flex items-center gap-x-3">
+        <label className="flex items-center gap-1.5">
+          {t("traffic>method")}
+          <select value={method} className={field} onChange={(event) => setMethod(event.currentTarget.value as Method)}>
+            {methods.map((each) => (
+              <option key={each}>{each}</option>
+            ))}
+          </select>
+        </label>
+        <label className="flex items-center gap-1.5">
+          {t("traffic>path")}
+          <input
+            value={path}
+            required
+            className={`${field} w-24 font-mono`}
+            onChange={(event) => setPath(event.currentTarget.value)}
+          />
+        </label>
+      </div>
+      {takesBody(method) && (
+        <label className="flex items-center gap-1.5">
+          {t("traffic>body")}
+          <input
+            value={body}
+            maxLength={bodyLengthMax}
+            placeholder={t("traffic>bodyHint")}
+            autoCapitalize="off"
+            spellCheck={false}
+            className={`${field} w-48 font-mono`}
+            onChange={(event) => setBody(event.currentTarget.value)}
+          />
+        </label>
+      )}
       <label className="flex items-center gap-1.5">
         {t("traffic>from")}
         <select

@@ -1,5 +1,5 @@
 import { useState } from "react"
-import type { FlowView } from "../../../worker/protocol/traffic.ts"
+import { targetWithMethod, type FlowView } from "../../../worker/protocol/traffic.ts"
 import { act } from "../../cluster/engine/connection.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useCan } from "../../cluster/engine/policy.ts"
@@ -56,7 +56,7 @@ export function Traffic() {
         >
           {[...flows.values()].map((each) => (
             <option key={each.id} value={each.id}>
-              {`${t("traffic>flow", { target: each.target, rate: each.rate, from: t(`traffic>where>${each.from}`) })}${each.stopped ? `, ${t("traffic>stopped")}` : ""}`}
+              {`${t("traffic>flow", { target: targetWithMethod(each), rate: each.rate, from: t(`traffic>where>${each.from}`) })}${each.stopped ? `, ${t("traffic>stopped")}` : ""}`}
             </option>
           ))}
         </select>

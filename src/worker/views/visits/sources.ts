@@ -6,6 +6,7 @@ import { seconds, type Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { parseUrl } from "../../../machine/terminal/network/http.ts"
 import { bucketsOf } from "../../../world/traffic/buckets.ts"
+import { targetWithMethod } from "../../../world/traffic/methods.ts"
 import type { FlowState } from "../../../world/traffic/types.ts"
 import { clientOf } from "../../observers/traffic-view.ts"
 import type { Source, Tally } from "../../protocol/visits.ts"
@@ -82,6 +83,9 @@ function wayOfFlow({ book: bookOf, unhealthy }: Surroundings, { target }: FlowSt
 
 const lastSentAtOf = (now: Micros, { stopped, dueAt }: FlowState): number => (stopped ? dueAt : now)
 
+const nameOfFlow = ({ spec }: FlowState): string =>
+  targetWithMethod({ ...spec, target: spec.entrance?.host || spec.target })
+
 /** Flows with the same target are one group of users. A group that has stopped stays until another has run for a while. */
 function usersIn(surroundings: Surroundings): readonly Sending[] {
   const { now } = surroundings.kernel
@@ -103,7 +107,7 @@ function usersIn(surroundings: Surroundings): readonly Sending[] {
     return {
       id: index === 0 ? "users" : `users:${first.spec.id}`,
       type: "users",
-      target: [...new Set(flows.map(({ spec }) => spec.entrance?.host || spec.target))].join(", "),
+      target: [...new Set(flows.map(nameOfFlow))].join(", "),
       rate: sum(({ stopped, spec }) => (stopped ? 0 : spec.rate)),
       way: wayOfFlow(surroundings, flows.find(({ stopped }) => !stopped) ?? first),
       tally,

@@ -22,6 +22,7 @@ import {
   type RunningFlows,
   type TrafficInput,
 } from "../../traffic/flows.ts"
+import { bodyLengthMax, methods } from "../../traffic/methods.ts"
 import { scenarioRunnerOf, hasConsole, laptopOf } from "../hosts.ts"
 import { processesFor } from "../processes.ts"
 import { membersAfter, refusalOf, type TopologyInput } from "../topology-inputs.ts"
@@ -218,7 +219,9 @@ const fieldsOf = {
     "rate",
     "arrivals",
     "retry",
+    "method",
     "path",
+    "body",
     "timeoutMillis",
     "from",
     "keepAlive",
@@ -266,7 +269,9 @@ function readTraffic(fields: FieldReader, type: TrafficInput["type"], tracker: I
             ...(fields.get("arrivals") !== undefined && { arrivals: fields.oneOf("arrivals", arrivalPatterns) }),
             ...(fields.get("retry") !== undefined && { retry: readRetry(fields) }),
             target: fields.text("target", 300),
+            ...(fields.get("method") !== undefined && { method: fields.oneOf("method", methods) }),
             path: fields.text("path", 300),
+            ...optional(fields, "body", bodyLengthMax),
             timeoutMillis: fields.integer("timeoutMillis", 1),
             from: fields.oneOf("from", ["inside", "outside"]),
             keepAlive: fields.get("keepAlive") === true,

@@ -1,5 +1,6 @@
 import { scenarioTextMax } from "../../../core/api/yaml-limits.ts"
 import { arrivalPatterns, triesMax } from "../../traffic/flows.ts"
+import { bodyLengthMax, methods } from "../../traffic/methods.ts"
 import { addonNames } from "../../../core/base/addons.ts"
 import type { Json, JsonObject } from "../../../core/base/json.ts"
 import { isObject, whyNotJson } from "../../../core/base/json.ts"
@@ -118,8 +119,18 @@ const requestFields = {
       text({ max: 253, pattern: /^[a-z0-9][-.a-z0-9]*$/, like: "a host name such as shop.example.com" }),
     ),
   ),
+  method: optional(described("Default: `GET`, or `POST` with a `body`", oneOf(...methods))),
   path: optional(
-    described("The path to GET. Default: `/` if it is routed, or else the first path in the rules", text({ max: 200 })),
+    described(
+      "The path to request. Default: `/` if it is routed, or else the first path in the rules",
+      text({ max: 200 }),
+    ),
+  ),
+  body: optional(
+    described(
+      "Up to 2,000 characters, for `POST`, `PUT` or `PATCH`. It is sent as JSON if it is JSON, and otherwise as a form: `vote=a`",
+      text({ max: bodyLengthMax }),
+    ),
   ),
   from: optional(
     described("From outside, users reach a Service through its load balancer or node port", oneOf("inside", "outside")),

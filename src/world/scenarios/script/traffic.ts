@@ -9,6 +9,7 @@ import {
   type TrafficInput,
   type TrafficReason,
 } from "../../traffic/flows.ts"
+import { methodOf, type Method } from "../../traffic/methods.ts"
 import type { TrafficSpec } from "./fields.ts"
 import type { ScriptReader } from "./reader.ts"
 
@@ -20,6 +21,8 @@ export interface EntranceQuery {
   readonly port: number | undefined
   readonly host: string | undefined
   readonly path: string | undefined
+  /** GET if absent. */
+  readonly method?: Method
 }
 
 /** Starts, changes or stops a stream of requests. */
@@ -40,6 +43,7 @@ const mistakes: Partial<Record<TrafficReason["say"], readonly [field: string, me
   "flow/id": ["name", "must have at most 40 characters"],
   "flow/rate": ["rps", "must be at least 1. To stop the traffic, remove to"],
   "flow/path": ["path", "must start with / and contain only ASCII characters, without spaces"],
+  "flow/bodiless": ["body", "requires the method POST, PUT or PATCH"],
   "flow/timeout": ["timeout", "must be from 100ms to 30s"],
   "flow/target": ["to", targetRule],
   "flow/outside": ["to", "cannot be reached from outside the cluster: name an Ingress, a Gateway or a Service"],
@@ -48,7 +52,7 @@ const mistakes: Partial<Record<TrafficReason["say"], readonly [field: string, me
 export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: string): TrafficAction {
   const { name: id, to, rps: rate, keepAlive = false, retryDns = reader.isExperiment, timeout = defaultTimeout } = spec
   if (to === undefined) {
-    for (const field of ["arrivals", "retry"] as const)
+    for (const field of ["arrivals", "retry", "method", "body"] as const)
       if (spec[field]) reader.problem(`${path}.${field}`, "cannot change in running traffic: set it together with to")
     return { type: "traffic", input: rate === 0 ? { type: "traffic/stop", id } : { type: "traffic/rate", id, rate } }
   }
@@ -62,7 +66,9 @@ export function readTraffic(reader: ScriptReader, spec: TrafficSpec, path: strin
     rate,
     ...(spec.arrivals && { arrivals: spec.arrivals }),
     ...(spec.retry && { retry: readRetry(reader, spec.retry, `${path}.retry`) }),
+    ...(spec.method && { method: spec.method }),
     path: spec.path ?? "/",
+    ...(spec.body !== undefined && { body: spec.body }),
     timeoutMillis: timeout / 1_000,
     from,
     keepAlive,
@@ -95,11 +101,21 @@ const kindsByPrefix: ReadonlyMap<string, EntranceQuery["kind"]> = new Map([
   ["svc", "Service"],
 ])
 
-function entranceIn(to: string, { from, host, path }: TrafficSpec): EntranceQuery | undefined {
+function entranceIn(to: string, spec: TrafficSpec): EntranceQuery | undefined {
+  const { from, host, path } = spec
+  const method = methodOf(spec)
   const [, prefix, qualified, port] = /^(?:(\w+)\/)?([a-z0-9][-.a-z0-9]*)(?::(\d{1,5}))?$/.exec(to) ?? []
   const kind = kindsByPrefix.get(prefix?.toLowerCase() ?? (readTarget(to)?.type === "name" ? "svc" : ""))
   if (!kind || qualified === undefined || (kind === "Service" && from !== "outside")) return undefined
   // The name of an Ingress or a Gateway may contain dots, and a namespace may not.
   const [, name = qualified, namespace = "default"] = /^(.+)\.([^.]+)$/.exec(qualified) ?? []
-  return { kind, name, namespace, port: port === undefined ? undefined : Number(port), host, path }
+  return {
+    kind,
+    name,
+    namespace,
+    port: port === undefined ? undefined : Number(port),
+    host,
+    path,
+    ...(method !== "GET" && { method }),
+  }
 }

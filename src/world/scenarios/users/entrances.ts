@@ -130,7 +130,7 @@ function throughGateway(store: EtcdReader, gateway: Gateway, query: EntranceQuer
     query.host ?? exampleHost(hostnames.find((each) => matchesHost(listener.hostname ?? "", each)) ?? listener.hostname)
   const rules = attached
     .filter(({ spec }) => spec.hostnames?.some((each) => matchesHost(each, host)) ?? true)
-    .flatMap(pathRulesOf)
+    .flatMap((route) => pathRulesOf(route, query.method ?? "GET"))
   const path = query.path ?? defaultPath(rules.map(({ prefix }) => prefix))
   const [rule] = rules
     .filter(({ prefix }) => path.startsWith(prefix))
@@ -139,14 +139,17 @@ function throughGateway(store: EtcdReader, gateway: Gateway, query: EntranceQuer
   return success({ addresses, port: listener.port, host, path, tls: listener.protocol === "HTTPS", objects })
 }
 
-/** The rules that a plain GET can match. Simplified: every path is a prefix. The proxy does the real matching. */
-function pathRulesOf(route: HttpRoute): readonly { readonly prefix: string; readonly objects: readonly string[] }[] {
+/** The rules that users' requests can match. Simplified: every path is a prefix. The proxy does the real matching. */
+function pathRulesOf(
+  route: HttpRoute,
+  usersMethod: string,
+): readonly { readonly prefix: string; readonly objects: readonly string[] }[] {
   return (route.spec.rules ?? []).flatMap(({ matches = [], backendRefs = [] }) => {
     const services = backendRefs
       .filter(({ weight }) => weight !== 0)
       .map((each) => `services/${targetKey(route, each)}`)
     return matches
-      .filter(({ headers, queryParams, method = "GET" }) => !headers && !queryParams && method === "GET")
+      .filter(({ headers, queryParams, method = usersMethod }) => !headers && !queryParams && method === usersMethod)
       .map(({ path }) => ({
         prefix: examplePath(path?.value ?? ""),
         objects: [keyOf("HTTPRoute", route), ...services],
