@@ -201,6 +201,21 @@ it("replays interleaved instructor and learner actions with the same result @med
   )
 })
 
+it("keeps the method and body of traffic", () => {
+  const flow = {
+    id: "voters",
+    target: "web",
+    rate: 1,
+    path: "/",
+    timeoutMillis: 2_000,
+    from: "inside",
+    keepAlive: false,
+  }
+  const content = { method: "PUT", body: '{"vote": "a"}' }
+  const { script } = exported(savedWith([100, machine(1), { type: "traffic/start", ...flow, ...content }]))
+  expect(script.timeline).toMatchObject([{ do: { traffic: content } }])
+})
+
 it("replays traffic at its original times, and recreates the files written on the laptop @medium", () => {
   const flow = {
     id: "visitors",

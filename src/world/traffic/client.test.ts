@@ -200,6 +200,16 @@ describe("a flow with keep-alive", () => {
     expect(net.sums).toMatchObject({ errors: 0 })
     expect((net.state(2, 2) as PodState).heard).toBeGreaterThan(40)
   })
+
+  it("does not repeat a POST whose connection was reset", () => {
+    const net = new Net(["10.244.1.2"])
+    net.traffic(start({ keepAlive: true, body: "vote=a" }))
+    net.run(5)
+    net.on(3, (context) => connect(context, 3, ["10.244.2.2"]))
+    net.input(1, 0, { type: "process/kill", process: "pod-1" })
+    net.run(5)
+    expect(net.flow.failing.keys()).toEqual(["reset"])
+  })
 })
 
 describe("inputs", () => {

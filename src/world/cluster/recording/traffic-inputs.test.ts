@@ -56,12 +56,19 @@ it("accepts traffic that starts, changes and stops", () => {
   ).toBe("taken")
 })
 
+it("accepts a method and a body", () => {
+  expect(validate({ ...start, body: "vote=a" }, { ...start, id: "put", method: "PUT", body: "{}" })).toBe("taken")
+})
+
 it.each([
   [[{ ...start, rate: 0 }], "input.body.rate: must be a whole number from 1"],
   [[{ ...start, rate: 1e9 }], "input.body.type: action rejected: flow/rate 20000"],
   [[{ ...start, keepAlive: "yes" }], "input.body.keepAlive: must be true or false"],
   [[{ ...start, from: "moon" }], "input.body.from: must be one of inside, outside"],
   [[{ ...start, path: "/ /" }], "input.body.type: action rejected: flow/path"],
+  [[{ ...start, method: "post" }], "input.body.method: must be one of GET, HEAD, POST"],
+  [[{ ...start, method: "GET", body: "a=1" }], "input.body.type: action rejected: flow/bodiless GET"],
+  [[{ ...start, body: "a".repeat(2_001) }], "input.body.body: "],
   [[{ ...start, target: "<b>" }], "input.body.type: action rejected: flow/target"],
   [[{ ...start, extra: 1 }], "input.body.extra: unknown field"],
   [[start, start], "input.body.type: action rejected: flow/taken web"],
