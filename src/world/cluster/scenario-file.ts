@@ -1,10 +1,11 @@
 import { positionsIn, type YamlPosition } from "../../core/api/yaml-positions.ts"
 import { readDocuments } from "../../core/api/yaml.ts"
 import { listAt } from "../../core/base/json-path.ts"
-import { type Json, type JsonObject, isObject } from "../../core/base/json.ts"
+import { type Json, type JsonObject, isObject, stringsIn } from "../../core/base/json.ts"
 import { optional, record } from "../../core/base/shape/record.ts"
 import { oneOf, text, integerShape } from "../../core/base/shape/scalars.ts"
 import { described, type Problem, type Shape } from "../../core/base/shape/shape.ts"
+import { codeVariablePrefix } from "../scenarios/code-variables/state.ts"
 import { asTyped, typedDocument } from "../scenarios/script/as-typed.ts"
 import { scriptFields, solutionShape } from "../scenarios/script/fields.ts"
 import { withFiles, type Files } from "../scenarios/script/files.ts"
@@ -125,8 +126,10 @@ export function readSolution(
   if ("problems" in read) return read
   const own = script.timeline ?? []
   // A solution stands for a learner, whose mistyped commands do not end the run.
-  const defaults = { mayFail: true, ...((hasPast(script) || script.outageCost !== undefined) && { byLearner: true }) }
-  const steps = listAt(withFiles(read.value, files), "timeline").map((step) => ({ ...defaults, ...step }))
+  const written = listAt(withFiles(read.value, files), "timeline")
+  const hasCodeVariables = stringsIn([script, written]).some((text) => text.includes(codeVariablePrefix))
+  const isActorRelevant = hasPast(script) || script.outageCost !== undefined || hasCodeVariables
+  const steps = written.map((step) => ({ mayFail: true, ...(isActorRelevant && { byLearner: true }), ...step }))
   const parsed = validateScript({ ...script, timeline: [...own, ...steps] })
   // Report step indices relative to the solution's own timeline.
   return "play" in parsed

@@ -9,6 +9,7 @@ import type { HostId } from "../../core/sim/types.ts"
 import type { AgentResult, AgentTask } from "./agent-protocol.ts"
 import type { EvalContext, TrafficStats } from "./conditions/eval-context.ts"
 import type { FlowCounters, ClusterReader } from "./conditions/cluster-reader.ts"
+import type { CodeVariablesState } from "./code-variables/state.ts"
 import type { GoalState } from "./goals.ts"
 import type { Baseline } from "./preserve/baseline.ts"
 import type { TestRecord, TestRun } from "./tests/test-state.ts"
@@ -107,6 +108,8 @@ export interface RunState {
   readonly tests: Table<string, TestRecord>
   /** What the goals' `preserve` compares the cluster with, by "@" and the step or mark. Frozen. */
   baselines?: Readonly<Record<string, Baseline>>
+  /** The `ORRERY_` variables that the author has given, and the learner's changes to them. From profile 7. */
+  codeVariables?: CodeVariablesState
   /** The samples of an experiment's readouts and plots, in order. */
   measurements?: Table<number, Measurement>
   /** The scripts of a lab that have been started. Frozen. */

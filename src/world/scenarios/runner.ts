@@ -8,6 +8,7 @@ import type { ReseedInput } from "../../core/sim/inputs.ts"
 import type { ActorId, Context, Program } from "../../core/sim/types.ts"
 import { expireSamples, receiveReply } from "./agent-client.ts"
 import type { AgentReply } from "./agent-protocol.ts"
+import { watchVariables } from "./code-variables/watch.ts"
 import type { ClusterReader } from "./conditions/cluster-reader.ts"
 import { isTooLate } from "./diagnosed.ts"
 import { withFinding } from "./findings/goal-finding.ts"
@@ -246,6 +247,7 @@ function tick(ctx: RunContext): void {
   const hasEntrances = syncEntrances(ctx)
   // Faults outlast the run: they must still be applied to new containers, and end on their condition.
   if (runState.phase !== "playing") return watchesFaults ? scheduleTick(context, interval) : undefined
+  if (runState.isOpening || !scenario.taskList) watchVariables(ctx)
   if (runState.isOpening) openIfDue(ctx)
   if (runState.endedAt !== undefined) return
   const awaitsBaseline = recordBaselines(ctx)
@@ -318,9 +320,10 @@ function evaluateGoals(ctx: RunContext): void {
     }
     const expects = result.holds ?? (ctx.reader.store ? undefined : "blind")
     const reason = expects === true ? undefined : goal.unless.find(({ when }) => holds(ctx, when) === true)
-    const objection = expects === true ? objectionTo(ctx, goal) : undefined
+    const desired = goal.mode !== "Never"
+    const objection = expects === desired ? objectionTo(ctx, goal) : undefined
     const observedAt = faultObservedAt(runState, scenario, goal)
-    const advanced = advanceGoal(goal, before, objection ? false : expects, context.now, observedAt)
+    const advanced = advanceGoal(goal, before, objection ? !desired : expects, context.now, observedAt)
     const feedback = objection ?? { why: reason ? textOf(ctx, reason.say) : "", evidence: "" }
     const after = withTest(ctx, goal, { ...advanced, ...feedback })
     const evidence = after.evidence || (isDecided(after) ? evidenceOfGoal(ctx, goal) : "")

@@ -3,6 +3,7 @@ import { launchBrowser } from "../../commands/browser/inputs.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
 import { micros, millis, plus, seconds, type Micros } from "../../core/base/time.ts"
 import { routingDelayOf } from "../../machine/net/places.ts"
+import { watchVariables } from "./code-variables/watch.ts"
 import { valueIn } from "./conditions/vocabulary.ts"
 import { recordBaselines } from "./preserve/check.ts"
 import { endRun, endWithMistake, startCommand, type RunContext } from "./run-context.ts"
@@ -129,6 +130,7 @@ function startClock(ctx: RunContext): void {
   const page = runState.script.browser
   const problem = page ? launchBrowser(context, page.url, page.autoRefresh) : undefined
   if (problem !== undefined) return endRun(ctx, "broken", `browser: ${problem}`)
+  watchVariables(ctx)
   runState.phase = "playing"
   if (scenario.openWhen || scenario.past !== undefined) runState.isOpening = true
   recordBaselines(ctx)

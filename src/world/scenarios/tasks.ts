@@ -1,5 +1,6 @@
 // Grades the tasks of a timed scenario. No check is evaluated before that, so a long exam costs no more than its cluster.
 import { never, plus, seconds, type Micros } from "../../core/base/time.ts"
+import { watchVariables } from "./code-variables/watch.ts"
 import { withFinding } from "./findings/goal-finding.ts"
 import { evaluateGoal, evidenceOfGoal } from "./goal-condition.ts"
 import { isDecided, finalizeGoal, initialGoalState, type GoalState } from "./goals.ts"
@@ -45,6 +46,7 @@ export function gradeTasks(ctx: RunContext, list: TaskList): void {
   const { runState, scenario, context } = ctx
   const elapsed = context.now - gradingTime(runState, list)
   if (elapsed < 0) return
+  watchVariables(ctx, true)
   const stateOf = (name: string) => runState.goals.get(name) ?? initialGoalState
   for (const task of list.tasks) gradeTask(ctx, task, elapsed)
   if (!scenario.goals.every(({ name }) => isDecided(stateOf(name)))) return

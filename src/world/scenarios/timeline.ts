@@ -1,5 +1,6 @@
 import { plus } from "../../core/base/time.ts"
 import { deepFreeze } from "../../core/base/freeze.ts"
+import { watchVariables } from "./code-variables/watch.ts"
 import { mapDirection } from "./direction.ts"
 import { callAgent, hostNamed } from "./agent-client.ts"
 import { startCommand, holds, lineName, reportProblem, textOf, endWithMistake, type RunContext } from "./run-context.ts"
@@ -41,6 +42,7 @@ export function runStep(ctx: RunContext, { name, repeat, action, mayFail }: Time
       : action.type === "apply"
         ? `kubectl apply -f ${action.manifest.name}`
         : ""
+  if (line !== "") watchVariables(ctx)
   runState.version++
   const { firstAt = context.now, runs = 0 } = runState.repeats.get(name) ?? {}
   if (repeat) runState.repeats.set(name, Object.freeze({ firstAt, runs: runs + 1 }))
@@ -114,6 +116,7 @@ function runCommand(
  */
 export function onStepCommandEnded(ctx: RunContext, name: string, ended: Pick<LineEnded, "exit" | "errors">): void {
   const { runState, scenario } = ctx
+  watchVariables(ctx)
   const state = runState.steps.get(name)
   const ending = { exitCode: ended.exit, ...(state?.awaitsCommand && { awaitsCommand: false }) }
   if (state) runState.steps.set(name, Object.freeze({ ...state, ...ending }))

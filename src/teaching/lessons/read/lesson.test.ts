@@ -55,6 +55,16 @@ const problemsOf = (text: string): readonly string[] => {
   return "problems" in lesson ? lesson.problems.map(({ line, field, message }) => `${line} ${field}: ${message}`) : []
 }
 
+test("gives the runner a lesson's manifests only if it uses ORRERY_ variables", () => {
+  const givenWith = (variable: string) => {
+    const pod = `{apiVersion: v1, kind: Pod, spec: {containers: [{env: [{name: ${variable}, value: "1"}]}]}}`
+    const lesson = read(`---\n${head}---\n\`\`\`yaml\n${pod}\n\`\`\`\n${body}`)
+    return "problems" in lesson ? lesson.problems : lesson.script.givenManifests
+  }
+  expect(givenWith("ORRERY_EXIT_CODE")).toEqual([expect.stringContaining("kind: Pod")])
+  expect(givenWith("LEVEL")).toBeUndefined()
+})
+
 test("parses a lesson's text, expressions, predictions, checks and hints", () => {
   const lesson = read(`---\n${head}---\n${body}`)
   if ("problems" in lesson) throw new Error(JSON.stringify(lesson.problems))

@@ -4,12 +4,14 @@ import { formatDuration } from "../../../core/base/duration.ts"
 import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import type { Problem as FieldProblem } from "../../../core/base/shape/shape.ts"
 import { scenarioShape } from "../../../world/cluster/scenario-file.ts"
+import { codeVariablePrefix } from "../../../world/scenarios/code-variables/state.ts"
 import { asTyped } from "../../../world/scenarios/script/as-typed.ts"
 import { withFiles } from "../../../world/scenarios/script/files.ts"
 import type { Scenario } from "../../../world/scenarios/script/scenario.ts"
 import { unquotedTemplate } from "../../../world/scenarios/script/unquoted-template.ts"
 import type { WrittenScript } from "../../../world/scenarios/script/written.ts"
 import { validateScript } from "../../../world/scenarios/script/validate.ts"
+import { codeOf } from "../code-blocks.ts"
 import type { Files, Problem, Step } from "../contract.ts"
 import { goalsOf, type FrontMatter } from "./front-matter.ts"
 import type { Markdown } from "./markdown.ts"
@@ -55,11 +57,21 @@ export function readScript(
     ],
     manifests: [...(manifests as readonly Json[]), ...start.map((name) => ({ name, text: files[name] ?? "" }))],
     goals: [...goals.map(scriptGoalOf), ...(more as readonly Json[])],
+    ...(Object.values(files).some((text) => text.includes(codeVariablePrefix)) && {
+      givenManifests: manifestsIn(steps),
+    }),
   }
   const read = validateScript(script)
   if ("play" in read) return read
   return { problems: read.problems.map((problem) => locate(problem, files, file, { head, lineOf })) }
 }
+
+/** The code blocks that may hold manifests, without the values that only a running cluster can fill in. */
+const manifestsIn = (steps: readonly Step[]): readonly string[] =>
+  steps
+    .flatMap(codeOf)
+    .map(({ text }) => text.filter((part) => typeof part === "string").join(""))
+    .filter((text) => text.includes("apiVersion"))
 
 /** Finds the file and line of a problem with a lesson's script: in the front matter of `file`, or in the scenario. */
 export function locate(

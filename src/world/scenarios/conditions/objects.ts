@@ -26,7 +26,7 @@ interface Facts {
   readonly of: (object: JsonObject, now: number) => { readonly [field: string]: Json }
 }
 
-const kindNamed = (name: string): Kind => {
+export const kindNamed = (name: string): Kind => {
   const kind = builtinRegistry.byName(name)
   assert(kind, `there is no kind ${name}`)
   return kind

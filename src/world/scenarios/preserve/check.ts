@@ -1,6 +1,7 @@
 // Records the baselines of a run, and judges its goals' `preserve` against them.
 import { deepFreeze } from "../../../core/base/freeze.ts"
 import { instantAt, type Instant } from "../../../core/base/instant.ts"
+import { objectionToVariables } from "../code-variables/watch.ts"
 import type { ClusterReader, EtcdReader } from "../conditions/cluster-reader.ts"
 import { kinds } from "../conditions/objects.ts"
 import { isDecided, type GoalState } from "../goals.ts"
@@ -72,6 +73,8 @@ const sentenceOf = ({ kind, namespace, name, text }: Change): string =>
 
 /** Why a goal cannot pass even if its condition holds; undefined if the cluster is preserved. */
 export function objectionTo(ctx: RunContext, goal: Goal, failed: readonly Goal[] = []): Objection | undefined {
+  const toVariables = objectionToVariables(ctx, goal)
+  if (toVariables) return toVariables
   const changes = reviewOf(ctx, goal).violations.filter((change) => answersFor(ctx, goal, change, failed))
   if (!changes[0]) return undefined
   const rule = ruleBrokenBy(changes[0])

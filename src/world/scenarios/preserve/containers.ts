@@ -22,7 +22,7 @@ export function containerHarms(before: Container, after: Container, lookup: Look
   return [
     ...harmIf(!isSameImage(image, textAt(after.own, "image")), "image", `no longer runs the image ${image}`),
     ...harmIf(!equalJson(programOf(before), programOf(after)), "command", "runs another command"),
-    ...variableHarms(variablesOf(before, lookup), variablesOf(after, lookup)),
+    ...variableHarms(variablesOf(before.own, lookup), variablesOf(after.own, lookup)),
     ...["readiness", "liveness", "startup"].flatMap((type) => probeHarms(type, before, after)),
     ...preStopHarms(before, after),
     ...resourceHarms(before, after),
@@ -58,7 +58,7 @@ interface Variable {
   readonly isSecret: boolean
 }
 
-function variablesOf({ own }: Container, lookup: Lookup): ReadonlyMap<string, Variable> {
+export function variablesOf(own: JsonObject, lookup: Lookup): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>()
   const dataOf = (isSecret: boolean, reference: JsonObject): JsonObject =>
     mappingAt(lookup(isSecret ? "Secret" : "ConfigMap", textAt(reference, "name")), "data")

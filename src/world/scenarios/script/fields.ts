@@ -471,6 +471,8 @@ export const script = record({
   lesson: optional(name),
   goals: optional(list(goal, { max: 50 })),
   labSetup: optional(labSetupShape),
+  /** A lesson's code blocks, if it uses `ORRERY_` variables. The learner may apply these (code-variables/watch.ts). */
+  givenManifests: optional(list(text({ max: scenarioTextMax }), { max: 1_000 })),
 })
 
 export type Script = Shaped<typeof script>

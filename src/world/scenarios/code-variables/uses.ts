@@ -1,0 +1,138 @@
+// Finds the code variables of the containers in a cluster, or in an author's manifests.
+import { parseReference } from "../../../core/api/images/reference.ts"
+import { readDocuments } from "../../../core/api/yaml.ts"
+import { base64 } from "../../../core/base/base64.ts"
+import { listAt, nameOf, text, textAt } from "../../../core/base/json-path.ts"
+import { isObject, type JsonObject } from "../../../core/base/json.ts"
+import { derived } from "../../../core/base/memo.ts"
+import { variablesOf, type Lookup } from "../preserve/containers.ts"
+import { containersIn, find, mappingAt, namespaceOf, type Inventory } from "../preserve/inventory.ts"
+import { codeVariablePrefix, type CodeVariables } from "./state.ts"
+
+/** A container of a workload or Pod. */
+export interface Use {
+  readonly object: JsonObject
+  readonly variables: CodeVariables
+  /** It is the same for a workload and for its Pods, and changes with the variables. */
+  readonly id: string
+  /**
+   * What its variables are compared with, the most specific first: this container of this workload, and then any
+   * container with its image. So a workload that is created again, or copied under another name, is recognized.
+   */
+  readonly keys: readonly string[]
+}
+
+/** Returns the environment of a Pod's running container, if it is known. */
+export type ReadEnvironment = (pod: JsonObject, container: string) => JsonObject | undefined
+
+const isCodeVariable = (name: string): boolean => name.startsWith(codeVariablePrefix)
+
+/** False only if no container can get a code variable from this workload, Pod, ConfigMap or Secret. */
+export const mayHaveVariables = derived(
+  (object: JsonObject): boolean =>
+    Object.keys(mappingAt(object, "data")).some(isCodeVariable) ||
+    containersIn(object).some(
+      (container) =>
+        listAt(container, "env").some((entry) => isCodeVariable(textAt(entry, "name"))) ||
+        listAt(container, "envFrom").some((source) => "prefix" in source),
+    ),
+)
+
+export const labelOf = (object: JsonObject): string =>
+  `${textAt(object, "kind")} ${namespaceOf(object)}/${nameOf(object)}`
+
+export function usesIn(objects: Inventory, readEnvironment?: ReadEnvironment): readonly Use[] {
+  return objects.flatMap((object) =>
+    containersIn(object).flatMap((container) => {
+      const lookup: Lookup = (kind, name) => find(objects, kind, namespaceOf(object), name)
+      const place = `${labelOf(workloadOf(objects, object))} ${textAt(container, "name")}`
+      const reference = parseReference(textAt(container, "image"))
+      const images = "error" in reference ? [] : [reference.full, reference.repository]
+      const keys = [`${place} ${images[0] ?? ""}`, place, ...images]
+      return variableSetsOf(object, container, lookup, readEnvironment).map((variables) => ({
+        object,
+        variables,
+        id: `${place} ${JSON.stringify(variables)}`,
+        keys,
+      }))
+    }),
+  )
+}
+
+/** A Pod's workload is at most two owners away, through a ReplicaSet or a Job. */
+function workloadOf(objects: Inventory, object: JsonObject): JsonObject {
+  const ownerOf = (owned: JsonObject): JsonObject => {
+    const [owner] = listAt(owned, "metadata", "ownerReferences")
+    return (owner && find(objects, textAt(owner, "kind"), namespaceOf(owned), textAt(owner, "name"))) ?? owned
+  }
+  return ownerOf(ownerOf(object))
+}
+
+/**
+ * The variables that a container would start with now and, if they may differ, those that it runs with. It keeps the
+ * values that it started with, also after its ConfigMap has been changed back.
+ */
+function variableSetsOf(
+  object: JsonObject,
+  container: JsonObject,
+  lookup: Lookup,
+  readEnvironment: ReadEnvironment | undefined,
+): readonly CodeVariables[] {
+  const wanted = codeVariablesAmong(Array.from(variablesOf(container, lookup), ([name, { value }]) => [name, value]))
+  const own = listAt(container, "env").filter((entry) => isCodeVariable(textAt(entry, "name")))
+  const hasSources = "envFrom" in container || own.some((entry) => "valueFrom" in entry)
+  const running = hasSources && textAt(object, "kind") === "Pod" && readEnvironment?.(object, textAt(container, "name"))
+  const next = lacksSource(container, lookup) ? [] : [wanted]
+  if (!running) return next
+  // The kubelet has expanded `$(NAME)` in these, so they are compared as they are written.
+  const isLiteral = (name: string): boolean => own.some((entry) => entry["name"] === name && "value" in entry)
+  const actual = Object.keys(running).map(
+    (name) => [name, isLiteral(name) ? wanted[name] : text(running[name])] as const,
+  )
+  return [...next, codeVariablesAmong(actual)]
+}
+
+/** Whether a container cannot start, because a ConfigMap or Secret that it requires does not exist. */
+function lacksSource(container: JsonObject, lookup: Lookup): boolean {
+  const sources = [
+    ...listAt(container, "envFrom"),
+    ...listAt(container, "env").map((each) => mappingAt(each, "valueFrom")),
+  ]
+  return sources.some((source) =>
+    Object.keys(source).some((field) => {
+      const kind = field.startsWith("secret") ? "Secret" : field.startsWith("configMap") ? "ConfigMap" : undefined
+      const reference = mappingAt(source, field)
+      return kind !== undefined && reference["optional"] !== true && !lookup(kind, textAt(reference, "name"))
+    }),
+  )
+}
+
+function codeVariablesAmong(entries: readonly (readonly [name: string, value: string | undefined])[]): CodeVariables {
+  const set = entries.flatMap(([name, value]) => (isCodeVariable(name) && value ? [[name, value] as const] : []))
+  return Object.fromEntries(set.toSorted(([a], [b]) => (a < b ? -1 : 1)))
+}
+
+/** The body of a fenced code block, or of a here-document. */
+const embeddedText = /^```[^\n]*\n(?<fenced>.*?)^```|<<-? *['"]?(\w+)[^\n]*\n(?<here>.*?)^\s*\2$/gms
+
+/** The objects in a text that is a manifest or quotes some, roughly as the API server would store them. */
+export function objectsInText(source: string): Inventory {
+  const embedded = Array.from(
+    source.matchAll(embeddedText),
+    ({ groups }) => groups?.["fenced"] ?? groups?.["here"] ?? "",
+  )
+  return [source, ...embedded]
+    .flatMap((each) => readDocuments(each).documents.map(({ value }) => value))
+    .filter(isObject)
+    .flatMap((object) => ("items" in object ? listAt(object, "items") : [object]))
+    .map(asStored)
+}
+
+function asStored(object: JsonObject): JsonObject {
+  const encoded = Object.entries(mappingAt(object, "stringData")).map(([key, value]) => [key, base64(text(value))])
+  return {
+    ...object,
+    metadata: { namespace: "default", ...mappingAt(object, "metadata") },
+    data: { ...mappingAt(object, "data"), ...Object.fromEntries(encoded) },
+  }
+}
