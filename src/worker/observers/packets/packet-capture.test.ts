@@ -181,6 +181,7 @@ describe("the path of a request", () => {
       target: "node-1:30080",
       from: "outside",
       rate: 100,
+      method: "HEAD",
       path: "/",
       timeoutMillis: 1_000,
       keepAlive: true,
@@ -189,6 +190,7 @@ describe("the path of a request", () => {
     laptop.run(2)
     const paths = capture.requests.filter(({ origin }) => origin === "user").map(({ path }) => path)
     expect(paths.length).toBeLessThanOrEqual(11)
+    expect(capture.requests.find(({ origin }) => origin === "user")?.summary.title).toMatch(/^HEAD /)
     expect(outline(paths[0] as RequestPath)).toMatch(/^send@users link@node-1 dnat.* receive@users$/)
     expect(outline(paths[5] as RequestPath)).toMatch(/^sendReused@users link@node-1 link@node-2 .* receive@users$/)
   })
