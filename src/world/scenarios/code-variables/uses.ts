@@ -78,16 +78,16 @@ function variableSetsOf(
   lookup: Lookup,
   readEnvironment: ReadEnvironment | undefined,
 ): readonly CodeVariables[] {
-  const wanted = codeVariablesAmong(Array.from(variablesOf(container, lookup), ([name, { value }]) => [name, value]))
+  const desired = codeVariablesAmong(Array.from(variablesOf(container, lookup), ([name, { value }]) => [name, value]))
   const own = listAt(container, "env").filter((entry) => isCodeVariable(textAt(entry, "name")))
   const hasSources = "envFrom" in container || own.some((entry) => "valueFrom" in entry)
   const running = hasSources && textAt(object, "kind") === "Pod" && readEnvironment?.(object, textAt(container, "name"))
-  const next = lacksSource(container, lookup) ? [] : [wanted]
+  const next = lacksSource(container, lookup) ? [] : [desired]
   if (!running) return next
   // The kubelet has expanded `$(NAME)` in these, so they are compared as they are written.
   const isLiteral = (name: string): boolean => own.some((entry) => entry["name"] === name && "value" in entry)
   const actual = Object.keys(running).map(
-    (name) => [name, isLiteral(name) ? wanted[name] : text(running[name])] as const,
+    (name) => [name, isLiteral(name) ? desired[name] : text(running[name])] as const,
   )
   return [...next, codeVariablesAmong(actual)]
 }
