@@ -11,6 +11,11 @@ import { htmlResponse, samplePage } from "./sample-page.ts"
 
 const limitMicros = seconds(5)
 
+// Simplified: every write copies a table or a list, so both are kept short however long simulated users vote. These
+// users send no cookies and are a fixed number of voters, and a full queue drops its oldest vote.
+const simulatedVoters = 100
+const queueMax = 200
+
 function redisCall(...words: readonly string[]): Call {
   const message: RedisRequest = { words, database: 0, password: null }
   const request = { type: "container/request", protocol: "redis", message } as const
@@ -60,7 +65,9 @@ export const votingVote: Handler<undefined, IncomingHttp> = {
   start: listen,
   http(server, given) {
     if (splitTarget(given.path)[0] !== "/") return server.respond(given, notFound)
-    const voter = voterOf(given) ?? (hashString(`${server.config.container} ${server.now}`) >>> 0).toString(16)
+    const hash = hashString(`${server.config.container} ${server.now}`) >>> 0
+    const voter =
+      voterOf(given) ?? (given.agent.startsWith("orrery-traffic/") ? hash % simulatedVoters : hash).toString(16)
     const request = { ...given, headers: { cookie: `voter_id=${voter}` } }
     if (request.method !== "POST") return respondWithBallot(server, request)
     server.log(`Received vote for ${choiceIn(request)}\n`)
@@ -68,6 +75,8 @@ export const votingVote: Handler<undefined, IncomingHttp> = {
   },
   called(server, request, result) {
     const error = connectionError(result)
+    const queued = replyIn<RedisReply>(result)
+    if (typeof queued === "number" && queued > queueMax) return server.call(redisCall("lpop", "votes"), request)
     if (error === undefined) return respondWithBallot(server, request)
     server.log(`Error connecting to redis:6379: ${error}\n`)
     server.respond(request, htmlResponse(500, "<h1>Internal Server Error</h1>\n"))
