@@ -48,7 +48,8 @@ test("at most one profile is unreleased", () => {
 })
 
 test("work on a file that names no profile is still graded on each earlier default", () => {
-  const sinceFilesGetTheLatest = Array.from({ length: latestProfile - 6 }, (_, i) => 6 + i)
+  // 0.7.0, with profile 7, is the first release in which such a file gets the latest. So none has run on 2 to 6.
+  const sinceFilesGetTheLatest = Array.from({ length: latestProfile - 7 }, (_, i) => 7 + i)
   expect(earlierDefaultProfiles).toEqual([1, ...sinceFilesGetTheLatest])
 })
 

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: weather}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [case-weather-app.yaml]
   traffic: [{name: visits, to: "10.96.0.90:80", rps: 1}]
   timeline:

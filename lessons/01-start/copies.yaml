@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: copies}
 spec:
   title: How many copies keep the shop open
-  cluster: {profile: 6, nodes: 4}
+  cluster: {profile: 7, nodes: 4}
   diagram: {show: [users, nodes]}
   manifests: [copies-app.yaml]
   # An address instead of a name, because the node that fails may also hold a DNS server.

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: school}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [case-school-app.yaml]
   timeline:
   - {name: loss, at: 1s, fault: {kind: SpotReclaim, target: {names: [node-2]}}}

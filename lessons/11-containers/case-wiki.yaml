@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: wiki}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - {name: outage, at: 0s, fault: {kind: RegistryOutage}}
   - {name: start, at: 1s, do: {kubectl: "run wiki --image=httpd:2.4"}}

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: gallery}
 spec:
   cluster:
-    profile: 6
+    profile: 7
     images:
     - {name: "orrery.dev/resizer:1.0", from: "busybox:1.37", cmd: [sh, -c, "touch /out/owl.jpg; sleep 86400"]}
   timeline:

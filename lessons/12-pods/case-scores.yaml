@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: scores}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [case-scores-app.yaml]
   experiment: {duration: 5s}
   goals:

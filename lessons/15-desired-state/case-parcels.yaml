@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: parcels}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [case-parcels-app.yaml]
   timeline:
   - {name: scale, title: The command, at: 10s, do: {kubectl: scale deployment parcels --replicas=4}}

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: packing}
 spec:
   title: How many Pods fit
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - {name: start, title: Six Pods are created, at: 1s, do: {apply: packing-app.yaml}}
   experiment:

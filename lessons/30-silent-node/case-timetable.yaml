@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: timetable}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests:
   - name: app.yaml
     text: |

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: toleration}
 spec:
   title: When the Pod of a silent node is replaced
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   diagram: {show: [users, nodes]}
   manifests: [toleration-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]

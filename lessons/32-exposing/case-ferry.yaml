@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: ferry}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   traffic: [{name: kiosk, to: "node-1:30500", rps: 1}]
   manifests:
   - name: ferry.yaml

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: maps}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   let:
     answered: pods('app=tiles').map(p, logs(p.name).split(' 200 ').size() - 1)
   traffic: [{name: planner, to: svc/tiles, rps: 2, keepAlive: true}]

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: connections}
 spec:
   title: Which Pods get a client's requests
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [connections-app.yaml]
   params:
     first: {pick: "pods('app=api').map(p, p.name)"}

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: clinic}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - name: setup
     at: 0s

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: theatre}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   addons: [ingress-nginx]
   manifests:
   - name: theatre.yaml

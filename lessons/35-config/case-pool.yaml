@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: pool}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests:
   - name: pool.yaml
     text: |

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: delivery}
 spec:
   title: When a change of a ConfigMap arrives
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [delivery-app.yaml]
   let:
     seen: "use == 'variable' ? env('app=web').banner : file('app=web', '/config/banner').text"

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: photos}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests:
   - name: photos.yaml
     text: |

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: weather}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   let:
     wind: file('app=station', '/tmp/wind').text.size() / 2
     rain: file('app=station', '/data/rain').text.size() / 2

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: warehouse}
 spec:
-  cluster: {profile: 6, nodes: 4, zones: 1}
+  cluster: {profile: 7, nodes: 4, zones: 1}
   timeline:
   - name: set-up
     at: 0s

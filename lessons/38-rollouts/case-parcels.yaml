@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: parcels}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests:
   - name: parcels.yaml
     text: |

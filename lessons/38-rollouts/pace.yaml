@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: pace}
 spec:
   title: How fast a rollout may go
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [pace-app.yaml]
   timeline:
   - {name: release, title: The release starts, at: 2s, do: {kubectl: set env deployment/web VERSION=2}}

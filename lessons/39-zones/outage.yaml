@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: outage}
 spec:
   title: Where replicas run after a zone outage
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [outage-app.yaml]
   let:
     zones: readyPods('app=web').map(p, node(p.node).zone)

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: harbour}
 spec:
-  cluster: {profile: 6, provider: bare-metal, nodes: 1}
+  cluster: {profile: 7, provider: bare-metal, nodes: 1}
   timeline:
   - name: set-up
     at: 0s

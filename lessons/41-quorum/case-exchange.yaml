@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: exchange}
 spec:
-  cluster: {profile: 6, provider: bare-metal, controlPlanes: 3, nodes: 1}
+  cluster: {profile: 7, provider: bare-metal, controlPlanes: 3, nodes: 1}
   timeline:
   - name: crash
     title: A machine loses power

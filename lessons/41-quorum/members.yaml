@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: members}
 spec:
   title: How many failures etcd survives
-  cluster: {profile: 6, provider: bare-metal, nodes: 1, etcdTopology: external, etcd: "{{ members }}"}
+  cluster: {profile: 7, provider: bare-metal, nodes: 1, etcdTopology: external, etcd: "{{ members }}"}
   let:
     hasLeader: etcd().leader != ''
     running: "etcd().members - (happened('second') ? 2 : happened('first') ? 1 : 0)"

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: claims}
 spec:
   cluster:
-    profile: 6
+    profile: 7
     images:
     - {name: "registry.internal/claims:4", from: "nginx:1.27-alpine", credentials: {username: ci, password: example-password}}
   timeline:

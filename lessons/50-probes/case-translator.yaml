@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: translator}
 spec:
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - name: deploy
     title: The application is deployed

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: threshold}
 spec:
   title: How long a server may take to start
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - {name: start, title: Both servers start, at: 1s, do: {apply: threshold-app.yaml}}
   experiment:

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: window}
 spec:
   title: How long an autoscaler waits to scale down
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [window-app.yaml]
   timeline:
   - {name: rush, at: 1s, do: {traffic: {name: users, to: svc/web, rps: 3}}}

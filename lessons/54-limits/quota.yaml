@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: quota}
 spec:
   title: What a CPU limit does to a call
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [quota-app.yaml]
   timeline:
   - {name: call, at: 0s, do: {traffic: {name: users, to: svc/api, rps: 1, arrivals: even}}}

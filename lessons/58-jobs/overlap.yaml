@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: overlap}
 spec:
   title: A Job of 70 seconds that is due every minute
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [overlap-app.yaml]
   let:
     running: pods().filter(p, p.phase == 'Running' && !p.terminating).size()

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: studio}
 spec:
-  cluster: {profile: 6, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}}
+  cluster: {profile: 7, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}}
   timeline:
   - name: set-up
     at: 0s

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: room}
 spec:
   title: Four Pods on a node with room for two
-  cluster: {profile: 6, nodes: 1, controlPlane: processes}
+  cluster: {profile: 7, nodes: 1, controlPlane: processes}
   manifests: [room-app.yaml]
   timeline:
   - {name: arrive, title: Two web Pods are created, at: 4s, do: {apply: room-web.yaml}}

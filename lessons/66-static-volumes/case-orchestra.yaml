@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: orchestra}
 spec:
-  cluster: {profile: 6, nodes: 2, provider: bare-metal}
+  cluster: {profile: 7, nodes: 2, provider: bare-metal}
   timeline:
   - name: set-up
     at: 0s

@@ -4,7 +4,7 @@ metadata: {name: policy}
 spec:
   title: How long a change by hand lasts
   cluster:
-    profile: 6
+    profile: 7
     nodes: 2
     addons: [argocd]
     repositories:

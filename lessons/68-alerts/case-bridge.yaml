@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: bridge}
 spec:
-  cluster: {profile: 6, nodes: 1, addons: [monitoring]}
+  cluster: {profile: 7, nodes: 1, addons: [monitoring]}
   traffic: [{name: users, to: svc/toll, rps: 2, arrivals: even}]
   manifests:
   - name: app.yaml

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: delay}
 spec:
   title: A false alarm or a late one
-  cluster: {profile: 6, nodes: 2, addons: [monitoring]}
+  cluster: {profile: 7, nodes: 2, addons: [monitoring]}
   diagram: {exclude: [monitoring]}
   manifests: [delay-app.yaml]
   let:

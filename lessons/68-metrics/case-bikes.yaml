@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: bikes}
 spec:
-  cluster: {profile: 6, nodes: 1, addons: [monitoring]}
+  cluster: {profile: 7, nodes: 1, addons: [monitoring]}
   manifests:
   - name: app.yaml
     text: |

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: rollout}
 spec:
   title: A rollout inside a full quota
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [rollout-app.yaml]
   let:
     ready: readyPods('app=web').size()

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: quiz}
 spec:
-  cluster: {profile: 6, nodes: 2}
+  cluster: {profile: 7, nodes: 2}
   timeline:
   - name: set-up
     at: 0s

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: streaming}
 spec:
-  cluster: {profile: 6, zones: 1, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}, autoscaledNodes: 3}
+  cluster: {profile: 7, zones: 1, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}, autoscaledNodes: 3}
   manifests:
   - name: app.yaml
     text: |

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: request}
 spec:
   title: What a CPU request costs
-  cluster: {profile: 6, zones: 1, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}, autoscaledNodes: 5}
+  cluster: {profile: 7, zones: 1, nodes: 1, nodeSize: {cpu: "2", memory: 4Gi}, autoscaledNodes: 5}
   manifests: [request-app.yaml]
   timeline:
   - {name: rush, title: The rush begins, at: 1s, do: {traffic: {name: users, to: svc/tickets, rps: 27, arrivals: even}}}

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: rehearsal}
 spec:
   title: A drain under a disruption budget
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [rehearsal-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 7}]
   let:

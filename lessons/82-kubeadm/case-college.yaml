@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: college}
 spec:
-  cluster: {profile: 6, setup: manual, nodes: 1, zones: 1}
+  cluster: {profile: 7, setup: manual, nodes: 1, zones: 1}
   timeline:
   - name: set-up
     at: 0s

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: registry}
 spec:
-  cluster: {profile: 6, provider: bare-metal, nodes: 1, etcdTopology: external, etcd: 1}
+  cluster: {profile: 7, provider: bare-metal, nodes: 1, etcdTopology: external, etcd: 1}
   manifests:
   - name: app.yaml
     text: |

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: mill}
 spec:
-  cluster: {profile: 6, zones: 1, nodes: 2, podNetwork: flannel}
+  cluster: {profile: 7, zones: 1, nodes: 2, podNetwork: flannel}
   manifests:
   - name: app.yaml
     text: |

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: hospital}
 spec:
-  cluster: {profile: 6, provider: bare-metal, controlPlanes: 3, etcdTopology: external, nodes: 2}
+  cluster: {profile: 7, provider: bare-metal, controlPlanes: 3, etcdTopology: external, nodes: 2}
   timeline:
   - name: set-up
     at: 0s

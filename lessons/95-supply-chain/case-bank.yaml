@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: bank}
 spec:
-  cluster: {profile: 6, nodes: 1}
+  cluster: {profile: 7, nodes: 1}
   manifests:
   - name: app.yaml
     text: |

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: festival}
 spec:
-  cluster: {profile: 6, nodes: 2}
+  cluster: {profile: 7, nodes: 2}
   traffic: [{name: users, to: svc/tickets, rps: 1, arrivals: even}]
   manifests:
   - name: app.yaml

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: takeaway}
 spec:
   cluster:
-    profile: 6
+    profile: 7
     nodes: 1
     zones: 1
     addons: [argocd]

@@ -2,7 +2,7 @@ apiVersion: orrery.dev/v1alpha1
 kind: Scenario
 metadata: {name: shipyard}
 spec:
-  cluster: {profile: 6, provider: bare-metal, controlPlanes: 2, nodes: 2}
+  cluster: {profile: 7, provider: bare-metal, controlPlanes: 2, nodes: 2}
   experiment:
     duration: 2s
   goals:

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: period}
 spec:
   title: How long a broken Pod gets requests
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [period-app.yaml]
   traffic: [{name: users, to: svc/web, rps: 4, arrivals: even}]
   timeline:

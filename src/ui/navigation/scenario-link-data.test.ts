@@ -1,6 +1,7 @@
 import { expect, it } from "vitest"
 import { decodeExperiment, decodeScenario } from "./read-scenario-link.ts"
 import { encodeScenario, experimentLink } from "./scenario-link-data.ts"
+import { latestProfile } from "../../worker/protocol/time.ts"
 
 const text =
   "kind: Scenario\nspec: {cluster: {profile: 6}, title: Die Bestellungen schlägt fehl, description: Nothing answers → fix it}\n"
@@ -33,5 +34,5 @@ it("stores the latest profile in a new link to a figure, and leaves its file as 
   const source = { file: "a.yaml", files: { "a.yaml": unnamed } }
   const data = experimentLink(source, {})?.split("#scenario1.")[1] ?? ""
   expect(decodeExperiment(data)?.source).toEqual(source)
-  expect(JSON.parse(decodeScenario(data) ?? "")).toMatchObject({ defaultProfile: 6 })
+  expect(JSON.parse(decodeScenario(data) ?? "")).toMatchObject({ defaultProfile: latestProfile })
 })

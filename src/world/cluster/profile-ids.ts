@@ -5,7 +5,7 @@ export const firstProfile = 1
 export const latestProfile = 7
 
 /** What a file that names no profile has run on in earlier releases. Up to 0.6.0, that was the first profile. */
-export const earlierDefaultProfiles: readonly number[] = [firstProfile, 6]
+export const earlierDefaultProfiles: readonly number[] = [firstProfile]
 
 /**
  * The profile to write into a stored draft, import or link whose files name none, given the default that was stored

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: liveness-timeout}
 spec:
   title: A liveness probe during a rush
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   manifests: [web.yaml]
   traffic: [{name: users, to: svc/web, rps: 5, timeout: 30s}]
   timeline:

@@ -3,7 +3,7 @@ kind: Scenario
 metadata: {name: memory-limit}
 spec:
   title: A worker that grows to 200Mi
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   timeline:
   - {name: start, title: The worker is created, at: 1s, do: {apply: worker.yaml}}
   experiment:

@@ -5,7 +5,7 @@ spec:
   title: The website refuses connections
   description: Users cannot reach the Service `web`. Find out why, and repair it.
   minutes: 5
-  cluster: {profile: 6}
+  cluster: {profile: 7}
   knowledge: Commands # the diagram shows only what the student has listed
   manifests: [web.yaml]
   traffic: [{name: users, to: svc/web, rps: 1}]
