@@ -47,6 +47,20 @@ export const traffic = {
   lately: "Last 10 seconds: {{words}}.",
   totals: "Sent {{sent}}, completed {{answered}}, failed {{failed}}, in flight {{open}}.",
   unsent: "{{count}} not sent: too many requests in flight.",
+  note: {
+    title: "What the results leave out",
+    earlierProfile: "Stand-ins call nothing on this older cluster, so a failure behind one loses no requests.",
+    copy: "Open a copy with calls",
+    copyHint:
+      "Applies your objects to a new cluster with profile {{profile}}. This cluster stays in the Clusters menu.",
+    copyFailed: "This cluster's objects could not be read. Apply your manifests to a new cluster.",
+    uncalled_one: "Nothing calls {{services}}, so its failure loses no requests.",
+    uncalled_other: "Nothing calls {{services}}, so their failures lose no requests.",
+    more: "{{count}} more",
+    add: "Add a call",
+    addHow: "Adapt this command to the workload that really makes the call.",
+    manual: "Manual",
+  },
   outage: {
     lasts: "{{count}} failed since {{from}}",
     silent: "(each timed out after {{waited}})",

@@ -79,6 +79,8 @@ export type Destination =
   /** Lessons and scenarios at a URL or in files. If `lesson` is in the library, it opens without a download. */
   | { readonly type: "import"; readonly from: string | readonly File[]; readonly lesson?: string | undefined }
   | { readonly type: "new-cluster"; readonly seed: number; readonly topology: JsonObject }
+  /** A new cluster on the latest profile, with the machines of the open one and the objects that the user made in it. */
+  | { readonly type: "copy-on-latest-profile" }
   /** A saved cluster with its lesson or scenario, unless `screen` says otherwise. */
   | {
       readonly type: "cluster"

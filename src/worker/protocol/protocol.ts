@@ -6,6 +6,7 @@ import type { TerminalOutput as MachineOutput } from "../../machine/shell/termin
 import type { Question } from "../../teaching/why/contract.ts"
 import type { Message } from "../../teaching/why/message.ts"
 import type { BrowserInput, BrowserTab, WebAddress } from "./browser.ts"
+import type { CallNote } from "./call-note.ts"
 import type { ChangesListed, ChangesRequest, IncidentStory, SuspectsListed } from "./changes.ts"
 import type { Coached, CoachRequest } from "./coach.ts"
 import type { LectureRequest, Moment, Replayed } from "./lecture.ts"
@@ -329,6 +330,8 @@ export interface Frame {
   readonly browser?: BrowserTab
   /** Changes in the simulated user traffic. */
   readonly traffic: TrafficView | undefined
+  /** Set if it has changed; null if there no longer is one. */
+  readonly callNote?: CallNote | null
   /** The scenario run, if it changed; null if there no longer is one. */
   readonly scenarioRun: ScenarioRunView | null | undefined
   /** Set if it has changed. A served cluster has none. */

@@ -6,6 +6,7 @@ import { listingsIn } from "../knowledge/sightings.ts"
 import type { RunPolicy } from "../protocol/policy.ts"
 import type { Frame } from "../protocol/protocol.ts"
 import { BrowserFeed } from "../views/browser-feed.ts"
+import { CallNoteFeed } from "../views/calls/call-note-feed.ts"
 import { DiagramFeed } from "../views/diagram-feed.ts"
 import { FileFeed } from "../views/file-feed.ts"
 import { redactFrame } from "./exam-mode.ts"
@@ -21,6 +22,7 @@ export class Frames {
   readonly #pastCommands: PastCommands
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
+  readonly #callNote = new CallNoteFeed()
   readonly #files = new FileFeed()
   #sentPolicy: RunPolicy | undefined
 
@@ -113,6 +115,7 @@ export class Frames {
     env.respond({
       ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known),
       ...browser,
+      ...this.#callNote.take(history.local.kernel, topology, observed.view.objects, policy.can),
       ...(isNewPolicy && { policy }),
       ...(isIdle && { isIdle }),
     })

@@ -5,6 +5,8 @@ import type { RefusalReason } from "../../../worker/protocol/refusal.ts"
 import { DiagramFeed } from "../../../worker/views/diagram-feed.ts"
 import { isBrowserInput } from "../../../commands/browser/inputs.ts"
 import { BrowserFeed } from "../../../worker/views/browser-feed.ts"
+import { CallNoteFeed } from "../../../worker/views/calls/call-note-feed.ts"
+import { sandboxPolicy } from "../../../worker/protocol/policy.ts"
 import { FileFeed } from "../../../worker/views/file-feed.ts"
 import { kindFacts } from "../../../worker/views/kind-facts.ts"
 import { inputOf } from "../../../worker/session/actions.ts"
@@ -29,6 +31,7 @@ export class PageSession {
   readonly #respond: (response: WorkerResponse) => void
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
+  readonly #callNote = new CallNoteFeed()
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
 
@@ -177,6 +180,7 @@ export class PageSession {
       ...views,
       traffic,
       ...this.#browser.take(cluster.kernel),
+      ...this.#callNote.take(cluster.kernel, topology, view.objects, sandboxPolicy.can),
       ...feed.take(),
     })
   }

@@ -4,11 +4,11 @@ import { Compare } from "../../stage/compare/index.tsx"
 import { lazyComponent } from "../../widgets/lazy.tsx"
 import { LessonTab } from "../task-pane/index.tsx"
 import type { Tab } from "../../view-state/panes.ts"
-import { TrafficTab } from "../../tools/traffic/index.tsx"
 import { Editor } from "./editor-pane.tsx"
 import { EventLines } from "./event-lines.tsx"
 import { Terminal } from "./terminal-pane.tsx"
 import { TaskEditorPane } from "./task-editor-pane.tsx"
+import { TrafficPane } from "./traffic-pane.tsx"
 
 const Panel = lazyComponent(async () => (await import("../../stage/inspector/panel.tsx")).Panel, {
   placeholder: "late>coming",
@@ -28,6 +28,6 @@ export const tabContents: Readonly<Record<Tab, ComponentType>> = {
   events: EventLines,
   terminal: Terminal,
   compare: Compare,
-  traffic: TrafficTab,
+  traffic: TrafficPane,
   outline: Outline,
 }

@@ -63,6 +63,8 @@ async function open(destination: Destination, context: RouteContext): Promise<Se
       return (await import("./import-material.ts")).routeImport(destination, context)
     case "new-cluster":
       return routeNewCluster(destination, context)
+    case "copy-on-latest-profile":
+      return (await import("./profile-copy.ts")).routeProfileCopy(context)
     case "cluster":
       return routeSavedCluster(destination, context)
     case "recording":

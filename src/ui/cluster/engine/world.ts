@@ -1,4 +1,5 @@
 import { emptyTab, type BrowserTab } from "../../../worker/protocol/browser.ts"
+import type { CallNote } from "../../../worker/protocol/call-note.ts"
 import { createStore } from "zustand/vanilla"
 import { useStore } from "zustand"
 import { equalJson, type Json, type JsonObject } from "../../../core/base/json.ts"
@@ -57,6 +58,7 @@ export interface World extends ObjectTables {
   readonly moments: readonly Moment[]
   /** The simulated users' traffic, by the ID of each stream of requests. */
   readonly traffic: Flows
+  readonly callNote: CallNote | null
   /** The laptop's files, by absolute path. */
   readonly files: ReadonlyMap<string, string>
   /** What the laptop's browser shows. */
@@ -103,6 +105,7 @@ const emptyWorld: World = {
   timeline: undefined,
   moments: [],
   traffic: noFlows,
+  callNote: null,
   files: new Map(),
   browser: emptyTab,
   diagram: {},
@@ -178,6 +181,7 @@ export function merge(before: World, frame: Frame, watched: ReadonlySet<string>)
     files: mergeFiles(state.files, frame.files),
     browser: frame.browser ?? state.browser,
     traffic: mergeFlows(state.traffic, frame.traffic),
+    callNote: frame.callNote === undefined ? state.callNote : frame.callNote,
     diagram: mergeDiagram(state.diagram, frame.diagram),
     otherBranch: mergeOtherBranch(state.otherBranch, frame.otherBranch),
     scenarioRun: frame.scenarioRun === undefined ? state.scenarioRun : (frame.scenarioRun ?? undefined),

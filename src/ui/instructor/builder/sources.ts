@@ -5,13 +5,11 @@ import { nameOf, textAt } from "../../../core/base/json-path.ts"
 import { containedPath, writeZip } from "../../../core/base/zip.ts"
 import type { Files } from "../../../teaching/lessons/contract.ts"
 import type { DraftFiles } from "../../../worker/protocol/builder.ts"
-import { headStart } from "../../../worker/protocol/time.ts"
-import { peek } from "../../cluster/engine/connection.ts"
-import { world } from "../../cluster/engine/world.ts"
 import { addonEdits, flowTo, stepAddition, usualDestination } from "./additions.ts"
 import { changeDraft, draftStore } from "./draft-store.ts"
-import { inventoryOf, manifestOf, manifestTexts, objectsIn } from "./inventory.ts"
-import { manifestOfObjects } from "./sandbox-objects.ts"
+import { inventoryOf, manifestOf, manifestTexts } from "./inventory.ts"
+import { manifestOfObjects } from "../../cluster/sharing/object-manifest.ts"
+import { readSandboxObjects } from "../../cluster/sharing/sandbox-objects.ts"
 import { appended, currentSpec, listOf, objectOf, removeWithFile, slugOf, under, uniqueName } from "./spec.ts"
 import { editYaml, readYaml, type Edit } from "./yaml-edit.ts"
 import { latestProfile } from "../../../worker/protocol/time.ts"
@@ -77,29 +75,6 @@ export function removeManifest(index: number): void {
   removeWithFile([[["manifests", index], undefined]], name)
 }
 
-/** Kinds and names that the cluster creates by itself, without an owner. */
-const generated =
-  /^(Endpoints|EndpointSlice|IPAddress|VolumeAttachment|CSINode|CertificateSigningRequest|ControllerRevision)\/|^ConfigMap\/kube-root-ca\.crt$|^ServiceAccount\/default$|^PersistentVolume\/pvc-/
-
-/** The objects that were created in the open cluster after it had started, as kubectl's arguments. */
-export function sandboxObjects(
-  { resources, pods } = world.getState(),
-): readonly { readonly type: string; readonly name: string; readonly namespace: string }[] {
-  const ownPods = [...pods.values()]
-    .filter(({ mirror }) => !mirror)
-    .map((pod) => ({ ...pod, kind: "Pod", apiVersion: "v1" }))
-  return [...resources.values(), ...ownPods]
-    .filter(
-      ({ kind, name, owner, createdAt }) =>
-        owner === "" && createdAt >= headStart && !generated.test(`${kind}/${name}`),
-    )
-    .map(({ kind, apiVersion, name, namespace }) => ({
-      type: [kind, ...apiVersion.split("/").slice(0, -1)].join("."),
-      name,
-      namespace,
-    }))
-}
-
 /** The fields of a topology that a new cluster has anyway. */
 const usualTopology: JsonObject = {
   controlPlanes: 1,
@@ -114,12 +89,7 @@ const usualTopology: JsonObject = {
 
 /** Copies the sandbox's objects and the topology that it started with. Returns the manifest's name, if any was read. */
 export async function addSandbox(): Promise<string | undefined> {
-  const answers = await Promise.all(
-    sandboxObjects().map(({ type, name, namespace }) =>
-      peek(`kubectl get ${type} ${JSON.stringify(name)} -n ${namespace || "default"} -o json`),
-    ),
-  )
-  const objects = answers.flatMap((answer) => (answer?.exit === 0 ? objectsIn(answer.text) : []))
+  const objects = await readSandboxObjects()
   if (objects.length === 0) return undefined
   const { topology = {} } = (await saveCluster()) ?? {}
   const cluster = Object.entries(topology).filter(([field, value]) => !equalJson(value, usualTopology[field]))

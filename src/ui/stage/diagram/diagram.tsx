@@ -22,6 +22,7 @@ import { isEmbedded } from "../../platform/is-embedded.ts"
 import { isSubject, useDirection, useDirectionSource } from "./direction.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { awaitedIncident } from "../../navigation/screen.ts"
+import { CallNote } from "./visits/call-note.tsx"
 import { useShowsStrip } from "./history/use-strip.ts"
 
 const loading = { placeholder: "views>loading" } as const
@@ -53,6 +54,8 @@ const views: Readonly<Record<DiagramView, ComponentType>> = {
 }
 
 const messageViews: readonly DiagramView[] = ["cluster", "control-plane", "sequence"]
+/** These count the users' requests. */
+const countingViews: readonly DiagramView[] = ["cluster", "application", "history"]
 /** These leave no room for a lesson's panels. */
 const wideViews: readonly DiagramView[] = ["history", "sequence", "network", "path"]
 
@@ -107,6 +110,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
       {hasToolbar && <Toolbar canPair={canPair} />}
       <p className="sr-only">{t("diagram>hint")}</p>
       {view === "cluster" && <OrphanedNodes />}
+      {(countingViews.includes(view) || showsStrip) && <CallNote withOffer />}
       <div className="flex min-h-0 flex-1 flex-col @min-[760px]/diagram:flex-row">
         <div
           id="diagram-view"

@@ -1,6 +1,10 @@
 import { expect, it } from "vitest"
-import { objectsIn } from "./inventory.ts"
-import { manifestOfObjects } from "./sandbox-objects.ts"
+import { parseAllDocuments } from "yaml"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { manifestOfObjects } from "./object-manifest.ts"
+
+const objectsIn = (manifest: string): readonly JsonObject[] =>
+  parseAllDocuments(manifest).map((document) => document.toJS() as JsonObject)
 
 it("drops what the cluster assigned, keeps what the user wrote, and puts namespaces first", () => {
   const metadata = {

@@ -1,0 +1,49 @@
+import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import { standInsOf } from "../../../core/api/images/assumptions.ts"
+import type { Kernel } from "../../../core/sim/kernel.ts"
+import { apiSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
+import { profileOf } from "../../../world/cluster/profiles.ts"
+import type { Topology } from "../../../world/cluster/topology.ts"
+import { clientOf } from "../../observers/traffic-view.ts"
+import type { CallNote } from "../../protocol/call-note.ts"
+import type { RunPolicy } from "../../protocol/policy.ts"
+import type { Frame } from "../../protocol/protocol.ts"
+import { ObjectIndex, pluralOf } from "../graph/object-index.ts"
+import type { ObjectTracker } from "../object-changes.ts"
+import { isUsersObject, uncalledNote } from "./uncalled.ts"
+
+/** Sends the note for the users' results whenever it has changed, including by a rewind. */
+export class CallNoteFeed {
+  /** What the last note was computed from. */
+  #basis = ""
+  #sent = "null"
+
+  take(
+    kernel: Kernel,
+    topology: Pick<Topology, "profile">,
+    objects: ObjectTracker,
+    can: RunPolicy["can"],
+  ): Pick<Frame, "callNote"> {
+    const flows = can.readObjects ? Object.values(clientOf(kernel)?.flows ?? {}) : []
+    const targets = flows.map(({ target }) => target)
+    // If a fault is a wrong address, the Service that it leaves uncalled gives it away.
+    const mayNameServices = can.seeGates && can.seeFaults
+    const basis = JSON.stringify([objects.version, targets, mayNameServices])
+    if (basis === this.#basis) return {}
+    this.#basis = basis
+    const noteOf = (): CallNote | undefined => {
+      if (targets.length === 0 || !runsStandIns(objects)) return undefined
+      if (!profileOf(topology).standInCalls) return { type: "earlier-profile" }
+      return mayNameServices ? uncalledNote(new ObjectIndex(objects.all), apiSnapshot(kernel), targets) : undefined
+    }
+    const callNote = noteOf() ?? null
+    if (JSON.stringify(callNote) === this.#sent) return {}
+    this.#sent = JSON.stringify(callNote)
+    return { callNote }
+  }
+}
+
+const runsStandIns = ({ all }: ObjectTracker): boolean =>
+  all
+    .entries()
+    .some(([key, object]) => pluralOf(key) === "pods" && isUsersObject(object) && standInsOf(object as Pod).length > 0)
