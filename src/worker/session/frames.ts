@@ -22,7 +22,7 @@ export class Frames {
   readonly #pastCommands: PastCommands
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
-  readonly #callNote = new CallNoteFeed()
+  readonly #callNote: CallNoteFeed
   readonly #files = new FileFeed()
   #sentPolicy: RunPolicy | undefined
 
@@ -30,6 +30,7 @@ export class Frames {
     this.#pastCommands = pastCommands
     this.announcer = new ChangeAnnouncer(state)
     this.#state = state
+    this.#callNote = new CallNoteFeed(state.observed.view.objects)
     this.#diagram = new DiagramFeed(
       state.history,
       state.observed.view.objects,
@@ -115,7 +116,7 @@ export class Frames {
     env.respond({
       ...(this.#state.exam ? redactFrame(this.#state.exam, known) : known),
       ...browser,
-      ...this.#callNote.take(history.local.kernel, topology, observed.view.objects, policy.can),
+      ...this.#callNote.take({ kernel: history.local.kernel, topology, can: policy.can, wallMillis: env.wallMillis() }),
       ...(isNewPolicy && { policy }),
       ...(isIdle && { isIdle }),
     })

@@ -31,7 +31,7 @@ export class PageSession {
   readonly #respond: (response: WorkerResponse) => void
   readonly #diagram: DiagramFeed
   readonly #browser = new BrowserFeed()
-  readonly #callNote = new CallNoteFeed()
+  readonly #callNote: CallNoteFeed
   readonly #files = new FileFeed()
   readonly #outbox = new Outbox()
 
@@ -41,6 +41,7 @@ export class PageSession {
     this.#observed = observed
     this.#respond = respond
     this.#diagram = new DiagramFeed({ local: shard }, view.objects, observed.feed, () => Promise.resolve())
+    this.#callNote = new CallNoteFeed(view.objects)
     observed.onOutputs = (outputs) => this.#outbox.add(outputs)
     shard.resendAll()
     view.resendAll()
@@ -180,7 +181,12 @@ export class PageSession {
       ...views,
       traffic,
       ...this.#browser.take(cluster.kernel),
-      ...this.#callNote.take(cluster.kernel, topology, view.objects, sandboxPolicy.can),
+      ...this.#callNote.take({
+        kernel: cluster.kernel,
+        topology,
+        can: sandboxPolicy.can,
+        wallMillis: performance.now(),
+      }),
       ...feed.take(),
     })
   }

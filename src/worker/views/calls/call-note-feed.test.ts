@@ -37,11 +37,18 @@ function withVisitors(cluster: HeadlessCluster, target = "front", id = "users"):
 
 /** Returns a function that takes the next frame's part. */
 function watch(cluster: HeadlessCluster, profile = 7) {
-  const feed = new CallNoteFeed()
   const objects = new ObjectTracker(cluster.kernel.setup.epochMicros)
+  const feed = new CallNoteFeed(objects)
+  let wallMillis = 0
   return (can: Partial<RunPolicy["can"]> = {}) => {
     objects.replaceAll(etcdSnapshot(cluster.kernel)?.changes ?? [])
-    return feed.take(cluster.kernel, { profile }, objects, { ...sandboxPolicy.can, ...can })
+    wallMillis += 1_000
+    return feed.take({
+      kernel: cluster.kernel,
+      topology: { profile },
+      can: { ...sandboxPolicy.can, ...can },
+      wallMillis,
+    })
   }
 }
 
@@ -65,7 +72,7 @@ describe("the Services that nothing calls @medium", () => {
 
   function noteAfter(...lines: readonly string[]) {
     const cluster = booted.fork()
-    for (const line of lines) expect(cluster.command(line), line).toMatchObject({ exit: 0 })
+    for (const line of lines) expect(cluster.command(line), line).toMatchObject({ problem: "" })
     cluster.run(seconds(20))
     return watch(cluster)().callNote
   }

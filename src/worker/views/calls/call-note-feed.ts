@@ -12,25 +12,37 @@ import { ObjectIndex, pluralOf } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { isUsersObject, uncalledNote } from "./uncalled.ts"
 
+/** Reading every workload's addresses takes milliseconds, and objects change in every frame of a rollout. */
+const intervalMillis = 1_000
+
+interface Situation {
+  readonly kernel: Kernel
+  readonly topology: Pick<Topology, "profile">
+  readonly can: RunPolicy["can"]
+  readonly wallMillis: number
+}
+
 /** Sends the note for the users' results whenever it has changed, including by a rewind. */
 export class CallNoteFeed {
+  readonly #objects: ObjectTracker
   /** What the last note was computed from. */
-  #basis = ""
+  #last = { request: "", version: -1, wallMillis: -Infinity }
   #sent = "null"
 
-  take(
-    kernel: Kernel,
-    topology: Pick<Topology, "profile">,
-    objects: ObjectTracker,
-    can: RunPolicy["can"],
-  ): Pick<Frame, "callNote"> {
+  constructor(objects: ObjectTracker) {
+    this.#objects = objects
+  }
+
+  take({ kernel, topology, can, wallMillis }: Situation): Pick<Frame, "callNote"> {
+    const objects = this.#objects
     const flows = can.readObjects ? Object.values(clientOf(kernel)?.flows ?? {}) : []
     const targets = flows.map(({ target }) => target)
     // If a fault is a wrong address, the Service that it leaves uncalled gives it away.
     const mayNameServices = can.seeGates && can.seeFaults
-    const basis = JSON.stringify([objects.version, targets, mayNameServices])
-    if (basis === this.#basis) return {}
-    this.#basis = basis
+    const request = JSON.stringify([targets, mayNameServices])
+    const isDue = objects.version !== this.#last.version && wallMillis - this.#last.wallMillis >= intervalMillis
+    if (request === this.#last.request && !isDue) return {}
+    this.#last = { request, version: objects.version, wallMillis }
     const noteOf = (): CallNote | undefined => {
       if (targets.length === 0 || !runsStandIns(objects)) return undefined
       if (!profileOf(topology).standInCalls) return { type: "earlier-profile" }
