@@ -48,7 +48,6 @@ export const traffic = {
   totals: "Sent {{sent}}, completed {{answered}}, failed {{failed}}, in flight {{open}}.",
   unsent: "{{count}} not sent: too many requests in flight.",
   note: {
-    title: "What the results leave out",
     earlierProfile: "Stand-ins call nothing on this older cluster, so a failure behind one loses no requests.",
     copy: "Open a copy with calls",
     copyHint:

@@ -33,8 +33,8 @@ export function CallNoteBar({ note, withOffer }: Props): ReactNode {
   const [isAdding, setIsAdding] = useState(false)
   const command = hasOffer && note.type === "uncalled" ? note.command : undefined
   return (
-    <section
-      aria-label={t("traffic>note>title")}
+    <div
+      role="note"
       className="flex max-h-[60%] shrink-0 justify-center gap-1.5 overflow-y-auto border-b border-line bg-surface px-3 py-1 text-small"
       data-testid="call-note"
     >
@@ -65,7 +65,7 @@ export function CallNoteBar({ note, withOffer }: Props): ReactNode {
         </p>
         {command && isAdding && <HowToAdd key={command} command={command} />}
       </div>
-    </section>
+    </div>
   )
 }
 
@@ -75,7 +75,7 @@ function HowToAdd({ command }: { readonly command: string }): ReactNode {
   return (
     <>
       <p className="mt-0.5 text-muted">
-        {t("traffic>note>addHow")} <ManualLink topic="images#stand-ins">{t("traffic>note>manual")}</ManualLink>
+        {t("traffic>note>addHow")} <ManualLink topic="calls">{t("traffic>note>manual")}</ManualLink>
       </p>
       <div className="flex items-center gap-1">
         <code translate="no" className="min-w-0 rounded bg-hover px-1 wrap-anywhere">
