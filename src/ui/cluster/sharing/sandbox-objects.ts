@@ -34,13 +34,13 @@ export async function readSandboxObjects(): Promise<readonly JsonObject[]> {
       peek(`kubectl get ${type} ${JSON.stringify(name)} -n ${namespace || "default"} -o json`),
     ),
   )
-  return answers.flatMap((answer) => (answer?.exit === 0 ? objectIn(answer.text) : []))
+  return answers.flatMap((answer) => (answer?.exit === 0 ? objectsIn(answer.text) : []))
 }
 
 /** The output for a very large object is cut, and is then no longer JSON. */
-function objectIn(output: string): JsonObject | [] {
+function objectsIn(output: string): readonly JsonObject[] {
   try {
-    return JSON.parse(output) as JsonObject
+    return [JSON.parse(output) as JsonObject]
   } catch {
     return []
   }

@@ -56,6 +56,6 @@ export class CallNoteFeed {
 }
 
 const runsStandIns = ({ all }: ObjectTracker): boolean =>
-  all
-    .entries()
-    .some(([key, object]) => pluralOf(key) === "pods" && isUsersObject(object) && standInsOf(object as Pod).length > 0)
+  [...all].some(
+    ([key, object]) => pluralOf(key) === "pods" && isUsersObject(object) && standInsOf(object as Pod).length > 0,
+  )
