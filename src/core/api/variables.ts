@@ -53,23 +53,15 @@ export function dataOf({ kind, key }: Source, reader: ObjectReader): ReadonlyMap
   return new Map([...stored, ...entriesAt("stringData")])
 }
 
-const bulkSourcesOf = (pod: PodMetadata, container: Container): readonly { source: Source; prefix: string }[] =>
-  listAt(container as JsonObject, "envFrom").flatMap((from) => {
-    const source = sourceOf(pod, textAt(from, "configMapRef", "name"), textAt(from, "secretRef", "name"))
-    return source ? { source, prefix: textAt(from, "prefix") } : []
-  })
-
 /** A container's variables in the kubelet's order. Of several with one name, the last wins. */
 export function variablesOf(pod: PodMetadata, container: Container, reader: ObjectReader): readonly Variable[] {
-  const inBulk = bulkSourcesOf(pod, container).flatMap(({ source, prefix }) =>
-    [...dataOf(source, reader)].map(([entry, value]): Variable => ({
-      name: prefix + entry,
-      value,
-      source,
-      entry,
-      isBulk: true,
-    })),
-  )
+  const inBulk = listAt(container as JsonObject, "envFrom").flatMap((from) => {
+    const source = sourceOf(pod, textAt(from, "configMapRef", "name"), textAt(from, "secretRef", "name"))
+    if (!source) return []
+    return [...dataOf(source, reader)].map(([entry, value]): Variable => {
+      return { name: textAt(from, "prefix") + entry, value, source, entry, isBulk: true }
+    })
+  })
   const single = listAt(container as JsonObject, "env").map((variable): Variable => {
     const name = textAt(variable, "name")
     const from = (...path: readonly string[]): string => textAt(variable, "valueFrom", ...path)
@@ -82,11 +74,15 @@ export function variablesOf(pod: PodMetadata, container: Container, reader: Obje
   return [...inBulk, ...single]
 }
 
-/** Whether a ConfigMap or Secret that the container takes variables from is not known. */
+/** Whether a ConfigMap or Secret that the container's variables require is missing. */
 export function lacksSource(pod: PodMetadata, container: Container, reader: ObjectReader): boolean {
-  const sources = [
-    ...bulkSourcesOf(pod, container).map(({ source }) => source),
-    ...variablesOf(pod, container, reader).flatMap(({ source }) => source ?? []),
-  ]
-  return sources.some(({ key }) => reader.object(key) === undefined)
+  const own = container as JsonObject
+  const holders = [...listAt(own, "envFrom"), ...listAt(own, "env").map((variable) => variable["valueFrom"])]
+  return holders.some((holder) =>
+    ["configMapRef", "configMapKeyRef", "secretRef", "secretKeyRef"].some((field) => {
+      const name = textAt(holder, field, "name")
+      const source = sourceOf(pod, field.startsWith("configMap") ? name : "", name)
+      return source && valueAt(holder, [field, "optional"]) !== true && !reader.object(source.key)
+    }),
+  )
 }

@@ -1,11 +1,11 @@
-// Writes src/world/cluster/examples.ts: the manifests of lessons/examples, which become files on the learner's laptop. Called
+// Writes src/world/scenarios/examples.ts: the manifests of lessons/examples, which become files on the learner's laptop. Called
 // by generate.ts.
 import { globSync, readFileSync } from "node:fs"
 import { fileURLToPath } from "node:url"
 import { writeIfChanged } from "./write.ts"
 
 const root = fileURLToPath(new URL("../../..", import.meta.url))
-const output = `${root}src/world/cluster/examples.ts`
+const output = `${root}src/world/scenarios/examples.ts`
 
 export function generateExamples(): void {
   const files = globSync("lessons/examples/*.yaml", { cwd: root }).toSorted()

@@ -2,7 +2,7 @@ import { expect, test } from "vitest"
 import { seconds } from "../../core/base/time.ts"
 import { applyObjects, objectsOfWorkload } from "../../dev/testing/systems.ts"
 import { openCatalogue } from "../../messages/catalogue.ts"
-import { evidenceLines } from "../../messages/path-text.ts"
+import { evidenceLines, pathText } from "../../messages/path-text.ts"
 import { endOf } from "../../teaching/path/contract.ts"
 import { boot } from "../../world/cluster/headless-cluster.ts"
 import { defaultTopology } from "../../world/cluster/topology.ts"
@@ -48,6 +48,15 @@ test("the response lists each call @medium", () => {
     "seats → seats-db:5432: connected",
     "bookings → queue:5672: connected",
   ])
+})
+
+test("a misspelt name leads to its variable @medium", () => {
+  const path = pathAfter("kubectl set env deployment/seats DB_HOST=seats-bd")
+  expect(pathText(path)).toContain("The host seats-bd in DB_HOST does not resolve")
+  expect(endOf(path.tracks[0]).evidence.field).toMatchObject({
+    name: "seats",
+    path: "spec.template.spec.containers[seats].env[DB_HOST].value",
+  })
 })
 
 test("a lookup that a policy drops names the policy @medium", () => {

@@ -45,7 +45,7 @@ const volatile = ["/tmp/", "/dev/shm/", "/run/", "/var/run/"].flatMap((path) => 
 export function withNetworkFacts(spec: HostSpec, topology: Topology): HostSpec {
   const { asksForAaaa, standInCalls } = profileOf(topology)
   const facts = { ...(asksForAaaa && { asksForAaaa }), ...(standInCalls && { standInCalls }) }
-  return asksForAaaa ? { ...spec, facts: Object.freeze({ ...spec.facts, ...facts }) } : spec
+  return Object.keys(facts).length > 0 ? { ...spec, facts: Object.freeze({ ...spec.facts, ...facts }) } : spec
 }
 
 /** Adds the files above to a machine that has a shell, and to its image. */

@@ -6,7 +6,7 @@ import { addonFiles, laterAddonFiles, revisedAddonFiles } from "./addons/install
 import { publishedFiles } from "./addons/published.ts"
 import { addonRoles } from "./addons/rbac.ts"
 import { cloudHost, hasCloud } from "./cloud.ts"
-import { examples } from "./examples.ts"
+import { examples } from "../scenarios/examples.ts"
 import { internetHosts } from "./internet.ts"
 import type { Topology } from "./topology.ts"
 import { offlinePath, publicRepositoriesPath } from "../../machine/terminal/downloads.ts"

@@ -61,6 +61,13 @@ test("a stand-in finishes its open requests before it exits @medium", () => {
   expect(request().output).toContain("(stand-in) on web")
 })
 
+test("a stand-in listens on PORT, although containerPort is another @medium", () => {
+  const cluster = running([
+    { name: "web", port: 3000, env: { PORT: "3000" }, container: { ports: [{ containerPort: 80 }] } },
+  ])
+  expect(visit(cluster, ["web:3000"])).toEqual([{ served: 5, lost: 0 }])
+})
+
 test("before profile 7, a stand-in calls nothing @medium", () => {
   const cluster = running(
     [

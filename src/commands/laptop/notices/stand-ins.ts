@@ -1,6 +1,6 @@
 // Says what the stand-ins of one command assume: in full for a single one, and in a few lines for several.
 import { callerOf } from "../../../core/api/calls/caller.ts"
-import { callsIn } from "../../../core/api/calls/calls.ts"
+import { callsIn, shownHost } from "../../../core/api/calls/calls.ts"
 import type { Caller } from "../../../core/api/calls/contract.ts"
 import type { Directory } from "../../../core/api/calls/directory.ts"
 import type { PodSource } from "../../../core/api/calls/given-texts.ts"
@@ -63,8 +63,11 @@ function callLines(callers: readonly Caller[], directory: Directory | null): rea
       ? ["stand-ins call nothing in this cluster, because its profile is older than 7. They do in a new cluster"]
       : []
   const calls = callers.flatMap((caller) => callsIn(directory)(caller))
-  if (new Set(callers.map(({ workload }) => workload)).size === 1 && calls.every(({ kind }) => kind === "unused")) return []
-  const outside = firstFew(calls.filter(({ kind }) => kind === "outside").map(({ address }) => address.host))
+  if (new Set(callers.map(({ workload }) => workload)).size === 1 && calls.every(({ kind }) => kind === "unused"))
+    return []
+  const outside = firstFew(
+    calls.filter(({ kind }) => kind === "outside").map((call) => shownHost(call, call.address.host)),
+  )
   return [
     "for each request, a stand-in calls every address that its manifest gives it. " +
       `Its log lists them, and the variable ${callsVariable} changes them`,

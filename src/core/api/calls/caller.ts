@@ -1,21 +1,26 @@
-import { listAt } from "../../base/json-path.ts"
+import { listAt, textsAt } from "../../base/json-path.ts"
 import type { JsonObject } from "../../base/json.ts"
+import { memoised } from "../../base/memo.ts"
 import { isSidecar, type Container } from "../kinds/core/pod/types.ts"
 import { controllerOf } from "../meta.ts"
 import { lacksSource } from "../variables.ts"
 import { addressesIn } from "./addresses.ts"
 import type { Caller } from "./contract.ts"
-import { givenTextsOf, type PodSource, type Surroundings } from "./given-texts.ts"
+import { givenTextsOf, type GivenText, type PodSource, type Surroundings } from "./given-texts.ts"
 import { callsVariable, readStatedCalls } from "./stated-calls.ts"
+
+/** The Pods of a workload are given the same texts, and diagnoses read them again and again. */
+const addressesInJson = memoised((json) => addressesIn(JSON.parse(json) as readonly GivenText[]), 200, 200_000)
 
 /** Reads the addresses that a container is given, and what its ORRERY_CALLS says about them. */
 export function callerOf(pod: PodSource, container: Container, surroundings: Surroundings): Caller {
   const texts = givenTextsOf(pod, container, surroundings)
   const commandLine = texts.flatMap(({ text, origin }) => (origin.type === "command" ? text : [])).join(" ")
   const referenced = new Set(Array.from(commandLine.matchAll(/\$\{?(\w+)/g), ([, name]) => name))
-  const addresses = addressesIn(texts.filter(({ origin }) => !origin.name.startsWith("ORRERY_"))).map((address) =>
-    referenced.has(address.origin.name) ? { ...address, isInCommand: true as const } : address,
-  )
+  const aliases = listAt(pod.spec as JsonObject, "hostAliases").flatMap((alias) => textsAt(alias, "hostnames"))
+  const addresses = addressesInJson(JSON.stringify(texts.filter(({ origin }) => !origin.name.startsWith("ORRERY_"))))
+    .filter(({ host }) => !aliases.includes(host))
+    .map((address) => (referenced.has(address.origin.name) ? { ...address, isInCommand: true as const } : address))
   const statement = texts.find(({ origin }) => origin.type === "variable" && origin.name === callsVariable)
   const isIncomplete = lacksSource(pod, container, surroundings)
   const hasAddress = (name: string): boolean =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest"
 import { callerOf } from "./caller.ts"
-import { callsIn } from "./calls.ts"
+import { callsIn, shownHost } from "./calls.ts"
 import { directoryOf, hostsEntryOf, withEntry } from "./directory.ts"
 
 const service = (name, ports, { namespace = "shop", ...spec } = {}) => ({
@@ -17,6 +17,10 @@ const cluster = [
   service("kafka", 9092, { clusterIP: "None" }),
   service("mongo", 27_017, { clusterIP: "None" }),
   service("collector", [{ port: 8125, protocol: "UDP" }, 4317]),
+  service("peers", { port: 80, targetPort: 8080 }, { clusterIP: "None" }),
+  service("portless", [], { clusterIP: "None" }),
+  service("app", 3000),
+  service("undeployed", 80, { selector: undefined, externalName: "other.team.svc.cluster.local" }),
   service("search", 9200, { namespace: "tools" }),
   service("cloud-db", 5432, { selector: undefined, externalName: "db.example.com" }),
   { kind: "Deployment", metadata: { name: "reports", namespace: "shop" } },
@@ -62,6 +66,11 @@ describe("an address is found", () => {
     [{ HOST: "api", PORT: "3000" }, api],
     [{ NAME: "api", URL: "http://$(NAME):8080" }, api],
     [{ URL: "http://$(API_SERVICE_HOST):8080" }, "needed http 10.96.0.9:8080"],
+    [{ API_URL: "http://web-2", API_PORT: "3000" }, "outside http web-2:80"],
+    [{ ANY: "postgres://app:1234/a,b@db:5432/shop" }, db],
+    [{ ANY: "http://api:8080/users/@me" }, `${api}/users/@me`],
+    [{ PEERS_HOST: "peers" }, "needed http peers:8080"],
+    [{ PEERS_HOST: "portless" }, "needed connection portless:0"],
     [{ PGHOST: "db", PGPORT: "5433" }, "needed connection db:5433"],
     [{ DB_HOST: "db", DB_URL: "postgres://db" }, db],
     [{ ANY: "jdbc:postgresql://db:5432/shop?ssl=false" }, db],
@@ -87,6 +96,10 @@ describe("an address is found", () => {
     [["--db-host", "db", "--db-port", "5432"], db],
     [["sh", "-c", "echo http://payments:1; exec server --api http://api:8080"], api],
     [["sh", "-c", "psql -h db -p 5432 -U api"], db],
+    [["--port=3000", "--server=api"], api],
+    [["--port=3000", "--url=http://api"], "needed http api:80"],
+    [["sh", "-c", "until pg_isready -h db; do sleep 1; done; chown api:1000 /data && exec app --port 80"], db],
+    [["nc", "-z", "db", "5432"], db],
   ])("in the arguments %j", (args, call) => expect(callsOf({ args })).toEqual([call]))
 
   test.each([
@@ -94,6 +107,13 @@ describe("an address is found", () => {
     ["app.properties", "spring.datasource.url=jdbc:postgresql://db/shop\r\nserver.port=80\r\n", db],
     ["app.ini", "[server]\nport = 80\n[database]\nhost = db\nport = 5432\n", db],
     ["app.json", '{\n  "api": {\n    "addr": "api",\n    "port": 8080\n  }\n}', api],
+    ["app.yaml", "port: 3000\nurl: http://api\n", "needed http api:80"],
+    ["app.yaml", "store: {host: db, port: 5432}\nown: {port: 80}\n", db],
+    ["app.yaml", "store:\n  hosts:\n  - db\n  names:\n  - api\n", db],
+    ["app.yaml", "store:\n  host: ${DB_HOST:db}\n", db],
+    ["app.xml", "<!--\n<url>http://api:8080</url>\n-->\n<host>db</host>\n", db],
+    ["app.json", '\uFEFF{"cors":{"url":"http://api"},"db":{"host":"db","port":5432}}\n', db],
+    ["nginx.conf", "upstream db { server api:8080; }\nserver { location / { proxy_pass http://db; } }", api],
     [".env", "DB_HOST=db", db],
     ["db-url", "postgres://db/shop\n", db],
     ["nginx.conf", "upstream web-api {\n server api:8080;\n}\nserver_name db;\nproxy_pass http://web-api;", api],
@@ -114,7 +134,7 @@ describe("an address is found", () => {
       { field: "args[1]" },
       { field: "data[app.yaml]", line: 2 },
     ])
-    const pod = { metadata: { namespace: "shop" }, spec: {} }
+    const pod = { metadata: { name: "web", namespace: "shop" }, spec: {} }
     const secret = { data: { url: btoa("postgres://ada:p@ss@db/shop\n") } }
     expect(callerOf(pod, { env }, { object: () => secret }).addresses).toMatchObject([
       { host: "db", port: 5432, origin: { field: "data[url]", source: { kind: "Secret", name: "login" } } },
@@ -133,6 +153,7 @@ test.each([
   { BACKUP_IMAGE: "db:170", OLD: "db:17" },
   { BUCKET: "s3://api/files" },
   { DB_URL: "postgres://${DB_HOST}:5432", API_URL: "http://api-$(MISSING):8080" },
+  { BASIC_AUTH: "api:8080", API_KEY: "hunter2:4711" },
   { MOOD: "happy", USE_SERVER: "true" },
 ])("%j has no call", (env) => expect(callsOf({ env })).toEqual([]))
 
@@ -143,10 +164,15 @@ test.each([
   ["10.1.2.3:5432", "outside"],
   ["cloud-db:5432", "outside"],
   ["api-docs:8080", "outside"],
+  ["undeployed:80", "outside"],
+  ["https://myshop.app", "outside"],
+  ["https://payments.cloud", "outside"],
   ["localhost:9000", "unused"],
   ["collector:8125", "unused"],
   ["collector:4317", "optional"],
   ["paymants:50051", "needed"],
+  ["apii:8080", "needed"],
+  ["api.shop.scv.cluster.local:8080", "needed"],
   ["payments-svc:50051", "needed"],
   ["payments:5005", "needed"],
   ["payments.prod:50051", "needed"],
@@ -198,13 +224,45 @@ test("a store makes no call that comes with a whole ConfigMap", () => {
   expect(callsOf({ name: "db", envFrom })).toEqual(["unused http api:8080"])
 })
 
+test("a default in a file does not count if its variable is given, and neither does a host with an alias", () => {
+  expect(callsOf({ env: { URL: "https://example.com" }, file: "a: 1\nurl: ${URL:http://api:8080}" })).toEqual([
+    "outside https example.com:443",
+  ])
+  const pod = { metadata: {}, spec: { hostAliases: [{ ip: "10.0.0.9", hostnames: ["api"] }] } }
+  expect(callerOf(pod, { args: ["api:8080"] }, { object: () => undefined }).addresses).toEqual([])
+})
+
+test("a Secret's path and its hosts outside the cluster are not shown", () => {
+  const secret = { stringData: { HOOK: "http://api:8080/hooks/s3cr3t", TOKEN_URL: "s3cr3t" } }
+  const pod = { metadata: { name: "web", namespace: "shop" }, spec: {} }
+  const calls = callsIn(directory)(callerOf(pod, { envFrom: [{ secretRef: { name: "a" } }] }, { object: () => secret }))
+  expect(calls.map((call) => shownHost(call, call.address.host) + call.path)).toEqual([
+    "api/",
+    "the address in TOKEN_URL/",
+  ])
+})
+
+test("a full directory keeps its Services", () => {
+  const full = [...directory, ...Array.from({ length: 3_000 }, (_, i) => ({ type: "workload", name: `w${i}` }))]
+  const next = withEntry(full, { type: "workload", name: "new" })
+  expect([next.length, next[0]]).toEqual([full.length, full[0]])
+})
+
 describe("ORRERY_CALLS", () => {
+  test("decides for all variables with the same address", () => {
+    expect(callsOf({ env: { A: "api:8080", B: "api:8080", ORRERY_CALLS: "B=optional" } })).toEqual([
+      "optional http api:8080",
+    ])
+  })
+
   const stating = (text) => ({ env: { API_URL: "http://api.shop:8080", ORRERY_CALLS: text } })
 
   test.each([
     ["api=optional", ["optional http api.shop:8080"]],
     ["API_URL = Unused", ["unused http api.shop:8080"]],
     ["api=start,api=needed", ["start http api.shop:8080", "needed http api.shop:8080"]],
+    ["tcp://api:8080", ["needed connection api.shop:8080"]],
+    ["api=unused,postgres://ada:a,b@db", ["unused http api.shop:8080", db]],
     ["api=outside db", ["outside http api.shop:8080", db]],
     ["api:8080=unused,\nredis://cart-redis=start", ["unused http api.shop:8080", "start connection cart-redis:6379"]],
     ["api=unused,nowhere:81/a", ["unused http api.shop:8080", "needed http nowhere:81/a"]],

@@ -31,24 +31,29 @@ export const callsIn = derivedInContext((directory: Directory, caller: Caller): 
   const found = caller.addresses.map((address) => place(address, context))
   const calls = found.flatMap((placed) => {
     const stated = caller.stated.filter((each) => isAbout(each, placed, context))
-    return stated.length > 0 ? stated.map(({ kind }) => callOf(placed, kind)) : assumedCall(placed, context)
+    return stated.length > 0 ? stated.map((each) => statedCall(placed, each)) : assumedCall(placed, context)
   })
   const hidden = caller.stated.flatMap((stated) => {
     if (!stated.address || found.some((placed) => isAbout(stated, placed, context))) return []
     const address = { ...stated.address, setting: stated.name, origin: statedOrigin }
-    return callOf(place(address, context), stated.kind)
+    return statedCall(place(address, context), stated)
   })
   return merged([...calls, ...hidden])
 })
 
+/** For an address without a port. A headless Service rewrites no port, so its clients use that of the Pods. */
+function usualPortOf({ ports, clusterIP }: KnownService): number {
+  const tcpFirst = ports.toSorted((a, b) => Number(a.isUdp ?? false) - Number(b.isUdp ?? false))
+  const numbers = tcpFirst.map(({ port, targetPort }) => (clusterIP === "None" ? targetPort || port : port))
+  return numbers.find(isStorePort) ?? numbers[0] ?? 0
+}
+
 function place(address: Address, { caller, directory }: Context): Placed {
   const named = serviceNamedBy(address.host, caller.namespace, directory)
   const service = knownService(directory, named)
-  const ports =
-    service?.ports.toSorted((a, b) => Number(a.isUdp ?? 0) - Number(b.isUdp ?? 0)).map(({ port }) => port) ?? []
-  const port = address.port ?? ports.find(isStorePort) ?? ports[0] ?? 80
+  const port = address.port ?? (service ? usualPortOf(service) : 80)
   const targetPort = service?.ports.find((each) => each.port === port)?.targetPort ?? port
-  const isStore = isStorePort(port) || isStorePort(targetPort) || namesStore(address.setting)
+  const isStore = port === 0 || isStorePort(port) || isStorePort(targetPort) || namesStore(address.setting)
   return { address, named, service, port, protocol: address.protocol ?? (isStore ? "connection" : "http") }
 }
 
@@ -73,6 +78,15 @@ function callOf({ address, named, port, protocol }: Placed, kind: CallKind): Cal
   return { kind, targets: [{ host: address.host, port }], protocol, path, address, ...(named && { service: named }) }
 }
 
+/** A protocol or a path in ORRERY_CALLS replaces the assumed one. */
+function statedCall(
+  placed: Placed,
+  { address: { protocol = placed.protocol, path } = { host: "" }, kind }: StatedCall,
+): Call {
+  const address = { ...placed.address, ...(path !== undefined && { path }) }
+  return { ...callOf({ ...placed, address, protocol }, kind), isStated: true }
+}
+
 function assumedCall(placed: Placed, context: Context): Call | [] {
   const { address, named, service } = placed
   const { caller, directory, ownServices } = context
@@ -80,7 +94,7 @@ function assumedCall(placed: Placed, context: Context): Call | [] {
   if (!service && named?.name === caller.workload) return address.isWord ? [] : callOf(placed, "unused")
   const isInside = service
     ? leadsInside(service, directory)
-    : !address.isWord && named !== undefined && resemblesCluster(named, address.port, directory)
+    : !address.isWord && resemblesCluster(address, caller.namespace, directory)
   if (isInside) return callOf(placed, kindInside(placed, context))
   if (!service && hasReplacedInsideAddress(address, context))
     return { ...callOf(placed, kindInside(placed, context)), isChanged: true }
@@ -90,7 +104,7 @@ function assumedCall(placed: Placed, context: Context): Call | [] {
 
 /** A Service without a selector usually leads out of the cluster. If a workload has its name, the selector was forgotten. */
 function leadsInside({ selector, externalName, namespace, name }: KnownService, directory: Directory): boolean {
-  if (externalName) return serviceNamedBy(externalName, namespace, directory) !== undefined
+  if (externalName) return resemblesCluster({ host: externalName }, namespace, directory)
   return (
     selector !== undefined ||
     directory.some((entry) => entry.type === "workload" && isSameService(entry, { namespace, name }))
@@ -129,7 +143,7 @@ function kindInside(placed: Placed, { caller, ownServices }: Context): CallKind 
   // A datagram gets no answer, so its sender notices nothing.
   if (servicePorts.length > 0 && servicePorts.every(({ isUdp }) => isUdp)) return "unused"
   const isStore = ownServices.some(({ ports }) => ports.some((each) => isStorePort(each.port)))
-  if (isStore && origin.type === "variable" && origin.isBulk) return "unused"
+  if (isStore && origin.isBulk && (origin.type === "variable" || protocol !== "connection")) return "unused"
   if (caller.role !== "init") return isTelemetry(placed, caller) ? "optional" : "needed"
   // An init container often gets all the variables of its main container. If it waited for each of them, two workloads
   // that call each other would never start.
@@ -159,6 +173,7 @@ function merged(calls: readonly Call[]): readonly Call[] {
   const repeats = (call: Call, other: Call): boolean => {
     if (other === call || hostOf(other) !== hostOf(call) || (call.kind === "start") !== (other.kind === "start"))
       return false
+    if (call.isStated !== other.isStated && other.targets[0].port === call.targets[0].port) return !call.isStated
     if (hasPort(call) !== hasPort(other)) return hasPort(other)
     const advantage =
       strength.indexOf(other.kind) - strength.indexOf(call.kind) || joined.indexOf(call) - joined.indexOf(other)
@@ -166,3 +181,7 @@ function merged(calls: readonly Call[]): readonly Call[] {
   }
   return joined.filter((call) => !joined.some((other) => repeats(call, other)))
 }
+
+/** The host of a call for a log or a notice. What a Secret has is shown only if it is a name in the cluster. */
+export const shownHost = ({ kind, address: { origin } }: Call, host: string): string =>
+  kind === "outside" && origin.source?.kind === "Secret" ? `the address in ${origin.name}` : host

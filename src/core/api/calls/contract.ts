@@ -15,6 +15,23 @@ export type Origin = {
   readonly isBulk?: true
 }
 
+/** One line of a text that a container is given. */
+export interface Line {
+  readonly text: string
+  /** The keys that enclose it, outermost first. */
+  readonly parents: readonly string[]
+  /** A host and a port belong together only within one block, such as a YAML mapping or all the variables. */
+  readonly block: string
+  readonly origin: Origin
+}
+
+export const variablesBlock = "variables"
+/** The block of the arguments, and the start of those of a script's commands. */
+export const commandBlock = "command"
+
+/** Longer lines are data or minified code. */
+export const lineLengthMax = 4_000
+
 /** A database or a queue gets only a connection. */
 export type Protocol = "http" | "https" | "connection"
 
@@ -61,6 +78,7 @@ export type Caller = {
 
 export type ServiceName = { readonly namespace: string; readonly name: string }
 
+/** With port 0, the host is only looked up. */
 export type Target = { readonly host: string; readonly port: number }
 
 export interface Call {
@@ -73,6 +91,8 @@ export interface Call {
   readonly service?: ServiceName
   /** The address of the first target. */
   readonly address: Address
+  /** Set if ORRERY_CALLS gives its kind. */
+  readonly isStated?: true
   /** Set if it counts as a call in the cluster only because its setting had such an address before. */
   readonly isChanged?: true
 }

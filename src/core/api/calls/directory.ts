@@ -84,7 +84,10 @@ export function withEntry(directory: Directory, entry: DirectoryEntry): Director
   if (hasEntry(directory, entry)) return directory
   const isReplaced = ({ type, namespace, name }: DirectoryEntry): boolean =>
     type === "service" && entry.type === "service" && name === entry.name && namespace === entry.namespace
-  return Object.freeze([...directory.filter((each) => !isReplaced(each)).slice(1 - entriesMax), deepFreeze(entry)])
+  const kept = directory.filter((each) => !isReplaced(each))
+  // A full directory forgets its oldest entry, and a Service last of all.
+  const forgotten = kept.length < entriesMax ? undefined : (kept.find(({ type }) => type !== "service") ?? kept[0])
+  return Object.freeze([...kept.filter((each) => each !== forgotten), deepFreeze(entry)])
 }
 
 /** The directory of a cluster that has only ever had these objects. */

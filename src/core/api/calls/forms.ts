@@ -14,8 +14,10 @@ export interface FormInLine {
 
 const host = String.raw`(?:[a-z][\w-]*(?:\.[\w-]+)*\.?|\d{1,3}(?:\.\d{1,3}){3})`
 const member = String.raw`${host}(?::\d{1,5})?`
-/** A password may contain "@", so the user's part ends at the last one. The hosts may be a list. */
-const url = String.raw`(?<![\w+])(?<scheme>[a-z][\w+]*):\/\/\/?(?:[^\s"'/,]*@)?(?<members>${member}(?:,${member}(?![\w.-]*:\/))*)(?![\w.$%{-]|:[\w$%{])(?<path>\/[^\s"'\x60,;?#)<]*)?(?:\?[^\s"',]*)?`
+/** A password may contain "@", so this ends at the last one. In a database's URL, it may contain a slash or a comma too. */
+const login = String.raw`(?:[^\s"'/,]*@(?![^\s"'/,]*@)|(?<!https?:\/\/)[\w.-]*:(?:(?!:\/\/)[^\s"']){0,200}@)`
+/** The hosts may be a list. */
+const url = String.raw`(?<![\w+])(?<scheme>[a-z][\w+]*):\/\/\/?${login}?(?<members>${member}(?:,${member}(?![\w.-]*:\/))*)(?![\w.$%{-]|:[\w$%{])(?<path>\/[^\s"'\x60,;?#)<]*)?(?:\?[^\s"',]*)?`
 /** A URL whose host is a placeholder must not be read as something else. */
 const otherUrl = String.raw`\/\/[^\s"',]*`
 const pair = String.raw`(?<![\w./$\{%-])(?<pair>${host}:\d{1,5})(?![\w@-]|\.\w|:\d)(?<pairPath>\/[^\s"'\x60,;?#)<]*)?`

@@ -21,6 +21,9 @@ export type PodSource = Omit<Pod, "status">
 /** Longer variables and arguments are cut, so that references to references cannot grow without limit. */
 const lengthMax = 100_000
 
+/** As Spring and shells write it: "${DB_HOST:db}". The default counts unless the container has the variable. */
+const withDefault = /\$\{(\w+):-?([^{}\n]{0,300})\}/g
+
 export function givenTextsOf(pod: PodSource, container: Container, surroundings: Surroundings): readonly GivenText[] {
   const variables = new Map<string, GivenText>()
   const expanded = (text: string): string =>
@@ -36,7 +39,13 @@ export function givenTextsOf(pod: PodSource, container: Container, surroundings:
       return { text: expanded(word), origin: { type: "command", name, field: `${name}[${i}]` } }
     }),
   )
-  return [...variables.values(), ...words, ...mountedFiles(pod, container, surroundings)]
+  const files = mountedFiles(pod, container, surroundings).map(({ text, origin }) => ({
+    text: text
+      .replace(/^\uFEFF/, "")
+      .replaceAll(withDefault, (_, name: string, fallback: string) => (variables.has(name) ? `\${${name}}` : fallback)),
+    origin,
+  }))
+  return [...variables.values(), ...words, ...files]
 }
 
 function mountedFiles(pod: PodSource, container: Container, reader: ObjectReader): readonly GivenText[] {

@@ -1,10 +1,10 @@
 // What a host name has to do with a cluster.
 import { groupBy } from "../../base/group.ts"
 import { derived, derivedInContext } from "../../base/memo.ts"
-import { isTypoOf } from "../../base/spelling.ts"
+import { isNear, isTypoOf } from "../../base/spelling.ts"
 import { fromMap, matches } from "../selectors.ts"
-import type { Caller, ServiceName } from "./contract.ts"
-import type { Directory, KnownService } from "./directory.ts"
+import type { Address, Caller, ServiceName } from "./contract.ts"
+import type { Directory, DirectoryEntry, KnownService } from "./directory.ts"
 
 const indexOf = derived((directory: Directory) => {
   const services = directory.filter((entry) => entry.type === "service")
@@ -53,7 +53,7 @@ export function serviceNamedBy(host: string, namespace: string, directory: Direc
   if (third !== undefined)
     return own.length === 3 && (suffixAt > 0 || namespaces.has(third)) ? { namespace: third, name: second } : undefined
   if (suffixAt > 0 || namespaces.has(second)) return { namespace: second, name: first }
-  if (knownService(directory, { namespace, name: second }) || /-\d+$/.test(first))
+  if (knownService(directory, { namespace, name: second })?.clusterIP === "None" || /-\d+$/.test(first))
     return topLevelDomain.test(second) ? undefined : { namespace, name: second }
   return byName.has(first) && !topLevelDomain.test(second) ? { namespace: second, name: first } : undefined
 }
@@ -67,19 +67,34 @@ function sharesWords(a: string, b: string): boolean {
   return fewer.length > 0 && fewer.every((word) => more.includes(word))
 }
 
+/** Names that differ only in a number, such as those of replicas, are different on purpose. */
+const isNearName = (a: string, b: string): boolean =>
+  isNear(a, b) && a.replaceAll(/\d/g, "") !== b.replaceAll(/\d/g, "")
+
+function resembles(name: string, port: number | undefined, entry: DirectoryEntry): boolean {
+  if (entry.type === "hosts" || (entry.namespace === "kube-system" && entry.name !== name)) return false
+  if (entry.name === name || isTypoOf(name, entry.name)) return true
+  if (entry.type !== "service") return false
+  const hasPort = entry.ports.some((each) => each.port === port)
+  if ((hasPort || port === undefined) && isNearName(name, entry.name)) return true
+  const isSameName = wordsOf(name).join() === wordsOf(entry.name).join()
+  // Most web services have the same few ports, so those do not make two longer names alike.
+  return sharesWords(name, entry.name) && (isSameName || (hasPort && ![80, 443, 8080].includes(port ?? 0)))
+}
+
 /**
- * Whether a name that no Service has was meant for something in the cluster: a Service in another namespace or with a
- * similar name, or a workload that lacks its Service.
+ * Whether an address that leads to no Service was meant for something in the cluster: a Service in another namespace or
+ * with a similar name, or a workload that lacks its Service.
  */
-export function resemblesCluster({ name }: ServiceName, port: number | undefined, directory: Directory): boolean {
-  return directory.some((entry) => {
-    if (entry.type === "hosts" || (entry.namespace === "kube-system" && entry.name !== name)) return false
-    if (entry.name === name || isTypoOf(name, entry.name)) return true
-    if (entry.type !== "service") return false
-    const isSameName = wordsOf(name).join() === wordsOf(entry.name).join()
-    // Most web services have the same few ports, so those say nothing.
-    const hasPort =
-      port !== undefined && ![80, 443, 8080].includes(port) && entry.ports.some((each) => each.port === port)
-    return sharesWords(name, entry.name) && (isSameName || hasPort)
-  })
+export function resemblesCluster(
+  { host, port }: Pick<Address, "host" | "port">,
+  namespace: string,
+  directory: Directory,
+): boolean {
+  const [first = "", second = "", ...rest] = host.split(".")
+  // "grafana.cloud" is a public site, although it could be a Service in the namespace "cloud".
+  if (port === 443 && second !== "" && rest.length === 0 && !indexOf(directory).namespaces.has(second)) return false
+  const hasWrongSuffix = knownService(directory, { namespace: second, name: first }) !== undefined
+  const named = serviceNamedBy(host, namespace, directory)
+  return hasWrongSuffix || (named !== undefined && directory.some((entry) => resembles(named.name, port, entry)))
 }

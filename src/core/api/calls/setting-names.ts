@@ -30,6 +30,8 @@ export const namesSomethingElse = says(
   /(?<!\b(service|svc|server|dns) )name$|\b(otel|dd|apm|jaeger|trace|tracing) service( name)?$|\w (db|database)$|\b(user|login|pass|pwd|secret|token|key|id|namespace|ns|type|kind|driver|dialect|engine|vendor|provider|client|mode|role|component|env|environment|stage|profiles?|active|queue|topic|exchange|bucket|prefix|suffix|index|collection|table|group|realm|scheme|protocol|format|exporter|level|app|application|project|cluster|instance|job|container|title|text|message|path|dir)s?$/,
 )
 
+export const namesCredential = says(/\b(auth|credentials?|keys?|login|pass|secret|token|users?)$/)
+
 export const namesPort = says(/(\b|^pg)port( (number|value|\d+|read|write|ro|rw))?$/)
 
 /** What the names of a host and of its port have in common: "redis" for REDIS_HOST and REDIS_SERVICE_PORT. */

@@ -6,6 +6,8 @@ import { parseAddress } from "./forms.ts"
 export const callsVariable = "ORRERY_CALLS"
 
 const entriesMax = 50
+const lengthMax = 20_000
+const login = /(?<=:\/\/)(?:(?!:\/\/)\S){0,200}@/g
 const quotedLengthMax = 60
 
 /** A host name is written in lower case, and has no underscore. */
@@ -32,15 +34,14 @@ export function readStatedCalls(
   text: string,
   hasAddress: (variable: string) => boolean,
 ): Pick<Caller, "stated" | "problems"> {
-  const entries = text
-    .replaceAll(/\s*=\s*/g, "=")
-    .split(/[\s,]+/)
-    .filter(Boolean)
+  // A login is not needed, and must not be quoted in an error.
+  const plain = text.replaceAll(/\s+/g, " ").replaceAll(/ ?= ?/g, "=").slice(0, lengthMax).replaceAll(login, "")
+  const entries = plain.split(/[ ,]+/).filter(Boolean)
   const stated: StatedCall[] = []
   const problems: string[] = []
   for (const entry of entries.slice(0, entriesMax)) {
     const read = readEntry(entry, hasAddress)
-    const quoted = entry.replace(/(?<=\/\/).*@/, "").slice(0, quotedLengthMax)
+    const quoted = entry.replace(/.*@/, "").slice(0, quotedLengthMax)
     if (typeof read === "string") problems.push(`"${quoted}" in ${callsVariable} is ignored, because ${read}`)
     else stated.push(read)
   }

@@ -1,4 +1,5 @@
 // The variables with which a manifest says how a stand-in behaves, in place of what it would assume.
+import { callsVariable } from "../calls/stated-calls.ts"
 import type { Container } from "../kinds/core/pod/types.ts"
 
 export const standInVariables = {
@@ -7,7 +8,8 @@ export const standInVariables = {
   exitCode: "ORRERY_EXIT_CODE",
 } as const
 
-export const isStandInVariable = (name: string): boolean => name.startsWith("ORRERY_")
+export const isStandInVariable = (name: string): boolean =>
+  name === callsVariable || Object.values<string>(standInVariables).includes(name)
 
 export interface StandInSettings {
   readonly ports: readonly number[] | undefined

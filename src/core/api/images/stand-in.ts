@@ -68,6 +68,12 @@ export const portsInVariables = (env: Readonly<Record<string, string>>): readonl
     .map((value) => Number(/^(?:(?:http:\/\/)?(?:0\.0\.0\.0|\[::\]|[+*]))?:(\d{2,5})$/.exec(value)?.[1]))
     .filter((port) => port > 0 && port < 65_536)
 
+/** From PORT=3000 and its common variants. */
+export const portsInPortVariables = (env: Readonly<Record<string, string>>): readonly number[] =>
+  ["PORT", "APP_PORT", "GRPC_PORT", "HTTP_PORT", "LISTEN_PORT", "SERVER_PORT"]
+    .map((name) => Number(env[name]))
+    .filter((port) => Number.isInteger(port) && port > 0 && port < 65_536)
+
 export interface AssumedPorts {
   /** It exits if one of these is in use. */
   readonly required: readonly number[]

@@ -1,11 +1,17 @@
 import { baseName } from "../../../core/base/base-name.ts"
 import { assumedToFinish } from "../../../core/api/images/assumptions.ts"
-import { assumedPorts, noExpectations, portsInVariables, type AssumedPorts } from "../../../core/api/images/stand-in.ts"
+import {
+  assumedPorts,
+  noExpectations,
+  portsInPortVariables,
+  portsInVariables,
+  type AssumedPorts,
+} from "../../../core/api/images/stand-in.ts"
 import { behaviourText, standInSettings } from "../../../core/api/images/stand-in-settings.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { isCommand } from "../programs/commands/index.ts"
 import type { ProcessConfig } from "../programs/contract.ts"
-import { placeholderPath } from "../programs/stand-in/gaps.ts"
+import { mayCall, placeholderPath } from "../programs/stand-in/gaps.ts"
 import type { PlaceholderConfig } from "../programs/stand-in/placeholder.ts"
 import { isListed } from "../programs/tools/listed.ts"
 import type { Image, Launch } from "./image.ts"
@@ -64,8 +70,7 @@ function placeholder(repository: string, process: ProcessConfig): Launch {
   const noticeOf = (assumed: string): string =>
     noteOf([behaviourText(settings, expected.finishes, assumed), ...settings.problems].join(". "))
   const { caller } = process
-  const hasCalls = caller && [caller.addresses, caller.stated, caller.problems].some(({ length }) => length > 0)
-  if (settings.exitCode !== undefined || (expected.finishes && !hasCalls))
+  if (settings.exitCode !== undefined || (expected.finishes && !mayCall(process)))
     return ends(process, noticeOf(assumedToFinish), settings.exitCode ?? 0, startMicros + workMicros)
   if (expected.finishes) {
     const own = { required: [], optional: [], notice: noticeOf(assumedToFinish), startMicros: startMicros + workMicros }
@@ -76,7 +81,9 @@ function placeholder(repository: string, process: ProcessConfig): Launch {
     ? { required: settings.ports, optional: [], text: "" }
     : assumedPorts(repository, process.ports, expected)
   const { required, optional, isAny = false, text } = ports
-  const named = isAny || settings.ports ? [] : portsInVariables(process.env)
+  // A sidecar often shares the variables of its main container, whose port it must not take.
+  const own = caller?.role === "main" ? portsInPortVariables(process.env) : []
+  const named = isAny || settings.ports ? [] : [...portsInVariables(process.env), ...own]
   const others = [...new Set(named)].filter((port) => !required.includes(port) && !optional.includes(port))
   const greeting = noticeOf([text, ...others.map((port) => `port ${port}, which a variable names`)].join(" and "))
   const config: PlaceholderConfig = {

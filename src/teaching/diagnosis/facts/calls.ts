@@ -3,12 +3,15 @@ import { callerOf } from "../../../core/api/calls/caller.ts"
 import { callsIn } from "../../../core/api/calls/calls.ts"
 import type { Call, Origin, ServiceName } from "../../../core/api/calls/contract.ts"
 import { directoryOf, type Directory } from "../../../core/api/calls/directory.ts"
-import { serviceNamedBy as namedInDirectory } from "../../../core/api/calls/service-names.ts"
+import { serviceNamedBy } from "../../../core/api/calls/service-names.ts"
 import { namesHost } from "../../../core/api/calls/setting-names.ts"
 import { runsStandIn } from "../../../core/api/images/stand-in.ts"
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { standIn } from "../../../machine/containers/images/index.ts"
+import { fieldOf, type Field } from "../evidence.ts"
+import type { DiagnosisContext } from "../rule.ts"
+import { specField } from "./pod-case.ts"
 import type { ClusterSnapshot } from "./snapshot.ts"
 
 export interface ContainerCall extends Call {
@@ -65,16 +68,33 @@ export function upstreamsOf(pod: Pod, ctx: ClusterSnapshot): readonly Upstream[]
   return callsOfPod(pod, ctx)
     .filter(isDependency)
     .flatMap(({ address: { host, port, origin }, container }) => {
-      const service = serviceNamedBy(host, pod, ctx)
+      const service = serviceAskedFor(host, pod, ctx)
       return service ? { ...service, host, port, origin: originText(origin, container) } : []
     })
 }
 
+/** Where a Pod's configuration has this host, if it does. */
+export function placeOfHost(
+  host: string,
+  pod: Pod,
+  ctx: DiagnosisContext,
+): { readonly origin: string; readonly field: Field } | undefined {
+  const call = callsOfPod(pod, ctx).find(({ targets }) => targets.some((target) => target.host === host))
+  if (!call) return undefined
+  const { origin } = call.address
+  const source = origin.source && ctx.object(origin.source.key)
+  const list = pod.spec.containers.some(({ name }) => name === call.container) ? "containers" : "initContainers"
+  const field = source
+    ? fieldOf(source, origin.field)
+    : specField(pod, `${list}[${call.container}].${origin.field}`, ctx)
+  return { origin: originText(origin, call.container), field }
+}
+
 /** Undefined for a name that may be outside the cluster, or that is not resolved through the records of Services. */
-export function serviceNamedBy(host: string, { metadata, spec }: Pod, ctx: ClusterSnapshot): ServiceName | undefined {
+export function serviceAskedFor(host: string, { metadata, spec }: Pod, ctx: ClusterSnapshot): ServiceName | undefined {
   const isAlias = spec.hostAliases?.some(({ hostnames }) => hostnames?.includes(host))
   if (isAlias || host === metadata.name || ctx.object(`nodes/${host}`)) return undefined
-  const named = namedInDirectory(host, metadata.namespace ?? "", directoryAt(ctx))
+  const named = serviceNamedBy(host, metadata.namespace ?? "", directoryAt(ctx))
   // "db-0.db" is one Pod of a headless Service.
   if (!named || named.name !== host.split(".")[0]) return undefined
   // The Pod's own search domains may complete a short name that the cluster's do not.

@@ -18,7 +18,7 @@ import {
 } from "../../diagnosis/evidence.ts"
 import { specField, topOwnerOf } from "../../diagnosis/facts/pod-case.ts"
 import { dnsService, podKey, podsIn, serviceAt } from "../../diagnosis/facts/pods.ts"
-import { serviceNamedBy } from "../../diagnosis/facts/calls.ts"
+import { placeOfHost, serviceAskedFor } from "../../diagnosis/facts/calls.ts"
 import { words, wordsOf } from "../../diagnosis/phrases.ts"
 import { rootCauses } from "../../diagnosis/root-causes.ts"
 import type { DiagnosisContext } from "../../diagnosis/rule.ts"
@@ -50,7 +50,7 @@ export function resolverFinding(client: Pod | undefined, server: string, ctx: Di
 
 /** A name for which the server has answered that it does not exist. Undefined if it would resolve now. */
 export function unknownName(host: string, client: Pod, server: string, ctx: DiagnosisContext): Finding | undefined {
-  const named = serviceNamedBy(host, client, ctx)
+  const named = serviceAskedFor(host, client, ctx)
   const isWellFormed = /^[^.]+(\.[^.]+(\.svc(\.cluster\.local\.?)?)?)?$/.test(host)
   if (!named || !isWellFormed)
     return { sentences: [words("no-such-name", { host })], evidence: meantName(host, client, ctx) }
@@ -61,16 +61,18 @@ export function unknownName(host: string, client: Pod, server: string, ctx: Diag
     const pods = service.spec?.clusterIP === "None" ? podsGate(service, ctx) : undefined
     return resolverFinding(client, server, ctx) ?? (pods && pods.state !== "passed" ? pods : undefined)
   }
-  const problems = upstreamProblems(client, { host, name, namespace, port: undefined, origin: "the request" }, ctx)
+  const { origin = "the request", field } = placeOfHost(host, client, ctx) ?? {}
+  const problems = upstreamProblems(client, { host, name, namespace, port: undefined, origin }, ctx)
   const request = { kind: words("request-by"), name: client.metadata.name }
   const existing = listed(ctx.list("services", namespace).map(nameOf), name)
+  const evidence: Evidence = namesakeEvidence(request, namespace, name, ctx.list("services")) ?? {
+    cards: [request, scopeCard(namespace)],
+    rows: [pair(fact("name", name), fact(words("all-of", { kind: "Service" }), existing), false)],
+    command: kubectl("get services", namespace),
+  }
   return {
     sentences: rootCauses(problems).slice(0, 1).map(wordsOf),
-    evidence: namesakeEvidence(request, namespace, name, ctx.list("services")) ?? {
-      cards: [request, scopeCard(namespace)],
-      rows: [pair(fact("name", name), fact(words("all-of", { kind: "Service" }), existing), false)],
-      command: kubectl("get services", namespace),
-    },
+    evidence: { ...evidence, ...(field && { field }) },
   }
 }
 

@@ -39,6 +39,15 @@ test.each([
   }
 })
 
+test("a stand-in does not call an address that is assumed to answer", () => {
+  const caller = pod("", 'env: [{name: A_HOST, value: db}, {name: B_URL, value: "http://db:1"}]', own)
+  const { objects } = prepared(assumeAboutPrograms, [
+    caller,
+    service("db", "selector: {app: db}, ports: [{port: 5432}]"),
+  ])
+  expect(listAt(objects[0], "spec", "containers")[0].env.at(-1)).toEqual({ name: "ORRERY_CALLS", value: "db=outside" })
+})
+
 test("a server that no Service selects is suspect, unless it needs none", () => {
   const ports = "ports: [{containerPort: 80}]"
   expect(idsFor(pod("", ports))).toEqual(["service-for/default/web?"])

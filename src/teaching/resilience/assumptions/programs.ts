@@ -1,15 +1,18 @@
 // What only the real programs could confirm: whom they call, and who calls them.
 import { callerOf } from "../../../core/api/calls/caller.ts"
 import { callsIn } from "../../../core/api/calls/calls.ts"
+import type { CallKind } from "../../../core/api/calls/contract.ts"
 import { directoryOf } from "../../../core/api/calls/directory.ts"
 import type { PodSource } from "../../../core/api/calls/given-texts.ts"
+import { callsVariable } from "../../../core/api/calls/stated-calls.ts"
 import type { Container } from "../../../core/api/kinds/core/pod/types.ts"
 import { fromObject, matches, type SelectorObject } from "../../../core/api/selectors.ts"
 import { listAt, nameOf, textAt, valueAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
+import { standIn } from "../../../machine/containers/images/index.ts"
 import { kubectl, type Field } from "../../diagnosis/evidence.ts"
 import { kindOf, namespaceOf } from "../manifest.ts"
-import { containerPath, containersOf, podLabelsOf } from "../pod-specs.ts"
+import { containerPath, containersOf, podLabelsOf, type Draft } from "../pod-specs.ts"
 import { isRelated } from "./likeness.ts"
 import { assumeMounts } from "./mounts.ts"
 import { fieldIn, type Preparation, type Workload } from "./preparation.ts"
@@ -49,7 +52,11 @@ interface Call {
   readonly host: string
   readonly port: number | undefined
   readonly field: Field
+  /** Set if a stand-in would make the call. */
+  readonly standIn?: Draft
 }
+
+const isMade = (kind: CallKind): boolean => kind === "needed" || kind === "start"
 
 function callsOf(it: Preparation, { object, spec, field }: Workload): readonly Call[] {
   const namespace = namespaceOf(object)
@@ -62,14 +69,23 @@ function callsOf(it: Preparation, { object, spec, field }: Workload): readonly C
   const callsOfContainer = callsIn(directoryOf(it.objects))
   return containersOf(spec).flatMap((container) =>
     callsOfContainer(callerOf(pod, container as Container, { object: (key) => sources.get(key) }))
-      // A file's other addresses are mostly links and defaults.
-      .filter(({ kind, address }) => address.origin.type === "variable" || kind === "needed" || kind === "start")
-      .map(({ address: { host, port, origin, setting } }): Call => {
+      // The other addresses of a file are mostly links and defaults, and those of a Secret must not be shown.
+      .filter(
+        ({ kind, address: { origin } }) =>
+          isMade(kind) || (origin.type === "variable" && origin.source?.kind !== "Secret"),
+      )
+      .map(({ kind, address: { host, port, origin, setting } }): Call => {
         const source = origin.source && sources.get(origin.source.key)
         const place = source
           ? fieldIn(source, origin.field)
           : field(`${containerPath(spec, container)}.${origin.field}`)
-        return { variable: origin.type === "variable" ? origin.name : setting || origin.name, host, port, field: place }
+        return {
+          variable: origin.type === "variable" ? origin.name : setting || origin.name,
+          host,
+          port,
+          field: place,
+          ...(isMade(kind) && standIn(textAt(container, "image")) && { standIn: container }),
+        }
       }),
   )
 }
@@ -87,6 +103,18 @@ function assumeCall(it: Preparation, workload: Workload, call: Call): void {
     isSuspect: doubt !== "",
     changesInput: true,
   })
+  if (call.standIn) assumeAnswered(call.standIn, host)
+}
+
+/** Makes the assumption true for a stand-in, which would otherwise call the address and fail. */
+function assumeAnswered(container: Draft, host: string): void {
+  const env = listAt(container, "env")
+  const stated = textAt(
+    env.findLast(({ name }) => name === callsVariable),
+    "value",
+  )
+  const others = env.filter(({ name }) => name !== callsVariable)
+  container["env"] = [...others, { name: callsVariable, value: `${stated && `${stated},`}${host}=outside` }]
 }
 
 /** What in the text speaks against an address. "" if nothing does, and undefined if the text itself has it. */

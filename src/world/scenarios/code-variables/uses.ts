@@ -1,11 +1,13 @@
 // Finds the code variables of the containers in a cluster, or in an author's manifests.
 import { parseReference } from "../../../core/api/images/reference.ts"
+import { expectationsOf } from "../../../core/api/images/stand-in.ts"
+import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import { podSpecOf } from "../../../core/api/pod-spec.ts"
+import { lacksSource, variablesOf, type ObjectReader } from "../../../core/api/variables.ts"
 import { readDocuments } from "../../../core/api/yaml.ts"
-import { base64 } from "../../../core/base/base64.ts"
 import { listAt, nameOf, text, textAt } from "../../../core/base/json-path.ts"
 import { isObject, type JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
-import { variablesOf, type Lookup } from "../preserve/containers.ts"
 import { containersIn, find, mappingAt, namespaceOf, type Inventory } from "../preserve/inventory.ts"
 import { codeVariablePrefix, type CodeVariables } from "./state.ts"
 
@@ -30,7 +32,7 @@ const isCodeVariable = (name: string): boolean => name.startsWith(codeVariablePr
 /** False only if no container can get a code variable from this workload, Pod, ConfigMap or Secret. */
 export const mayHaveVariables = derived(
   (object: JsonObject): boolean =>
-    Object.keys(mappingAt(object, "data")).some(isCodeVariable) ||
+    Object.keys({ ...mappingAt(object, "data"), ...mappingAt(object, "stringData") }).some(isCodeVariable) ||
     containersIn(object).some(
       (container) =>
         listAt(container, "env").some((entry) => isCodeVariable(textAt(entry, "name"))) ||
@@ -44,12 +46,14 @@ export const labelOf = (object: JsonObject): string =>
 export function usesIn(objects: Inventory, readEnvironment?: ReadEnvironment): readonly Use[] {
   return objects.flatMap((object) =>
     containersIn(object).flatMap((container) => {
-      const lookup: Lookup = (kind, name) => find(objects, kind, namespaceOf(object), name)
       const place = `${labelOf(workloadOf(objects, object))} ${textAt(container, "name")}`
       const reference = parseReference(textAt(container, "image"))
-      const images = "error" in reference ? [] : [reference.full, reference.repository]
+      const images =
+        "error" in reference
+          ? []
+          : [reference.full, reference.repository].map((image) => `${image} ${finishes(object, container)}`)
       const keys = [`${place} ${images[0] ?? ""}`, place, ...images]
-      return variableSetsOf(object, container, lookup, readEnvironment).map((variables) => ({
+      return variableSetsOf(object, container, readerOf(objects), readEnvironment).map((variables) => ({
         object,
         variables,
         id: `${place} ${JSON.stringify(variables)}`,
@@ -58,6 +62,22 @@ export function usesIn(objects: Inventory, readEnvironment?: ReadEnvironment): r
     }),
   )
 }
+
+/** A one-off command in a server's image is another program, which need not have the server's variables. */
+function finishes(object: JsonObject, container: JsonObject): boolean {
+  const spec = { containers: [], ...podSpecOf(object) } as Pod["spec"]
+  const isJob = [object, ...listAt(object, "metadata", "ownerReferences")].some((each) =>
+    textAt(each, "kind").endsWith("Job"),
+  )
+  return expectationsOf(spec, container as Container, isJob).finishes
+}
+
+const readerOf = (objects: Inventory): ObjectReader => ({
+  object(key) {
+    const [plural, namespace = "", name = ""] = key.split("/")
+    return find(objects, plural === "secrets" ? "Secret" : "ConfigMap", namespace, name)
+  },
+})
 
 /** A Pod's workload is at most two owners away, through a ReplicaSet or a Job. */
 function workloadOf(objects: Inventory, object: JsonObject): JsonObject {
@@ -75,14 +95,16 @@ function workloadOf(objects: Inventory, object: JsonObject): JsonObject {
 function variableSetsOf(
   object: JsonObject,
   container: JsonObject,
-  lookup: Lookup,
+  reader: ObjectReader,
   readEnvironment: ReadEnvironment | undefined,
 ): readonly CodeVariables[] {
-  const desired = codeVariablesAmong(Array.from(variablesOf(container, lookup), ([name, { value }]) => [name, value]))
+  const pod = { metadata: { name: nameOf(object), namespace: namespaceOf(object) } }
+  const given = new Map(variablesOf(pod, container as Container, reader).map(({ name, value }) => [name, value]))
+  const desired = codeVariablesAmong([...given])
   const own = listAt(container, "env").filter((entry) => isCodeVariable(textAt(entry, "name")))
   const hasSources = "envFrom" in container || own.some((entry) => "valueFrom" in entry)
   const running = hasSources && textAt(object, "kind") === "Pod" && readEnvironment?.(object, textAt(container, "name"))
-  const next = lacksSource(container, lookup) ? [] : [desired]
+  const next = lacksSource(pod, container as Container, reader) ? [] : [desired]
   if (!running) return next
   // The kubelet has expanded `$(NAME)` in these, so they are compared as they are written.
   const isLiteral = (name: string): boolean => own.some((entry) => entry["name"] === name && "value" in entry)
@@ -90,21 +112,6 @@ function variableSetsOf(
     (name) => [name, isLiteral(name) ? desired[name] : text(running[name])] as const,
   )
   return [...next, codeVariablesAmong(actual)]
-}
-
-/** Whether a container cannot start, because a ConfigMap or Secret that it requires does not exist. */
-function lacksSource(container: JsonObject, lookup: Lookup): boolean {
-  const sources = [
-    ...listAt(container, "envFrom"),
-    ...listAt(container, "env").map((each) => mappingAt(each, "valueFrom")),
-  ]
-  return sources.some((source) =>
-    Object.keys(source).some((field) => {
-      const kind = field.startsWith("secret") ? "Secret" : field.startsWith("configMap") ? "ConfigMap" : undefined
-      const reference = mappingAt(source, field)
-      return kind !== undefined && reference["optional"] !== true && !lookup(kind, textAt(reference, "name"))
-    }),
-  )
 }
 
 function codeVariablesAmong(entries: readonly (readonly [name: string, value: string | undefined])[]): CodeVariables {
@@ -115,7 +122,7 @@ function codeVariablesAmong(entries: readonly (readonly [name: string, value: st
 /** The body of a fenced code block, or of a here-document. */
 const embeddedText = /^```[^\n]*\n(?<fenced>.*?)^```|<<-? *['"]?(\w+)[^\n]*\n(?<here>.*?)^\s*\2$/gms
 
-/** The objects in a text that is a manifest or quotes some, roughly as the API server would store them. */
+/** The objects in a text that is a manifest or quotes some. */
 export function objectsInText(source: string): Inventory {
   const embedded = Array.from(
     source.matchAll(embeddedText),
@@ -125,14 +132,10 @@ export function objectsInText(source: string): Inventory {
     .flatMap((each) => readDocuments(each).documents.map(({ value }) => value))
     .filter(isObject)
     .flatMap((object) => ("items" in object ? listAt(object, "items") : [object]))
-    .map(asStored)
+    .map(inNamespace)
 }
 
-function asStored(object: JsonObject): JsonObject {
-  const encoded = Object.entries(mappingAt(object, "stringData")).map(([key, value]) => [key, base64(text(value))])
-  return {
-    ...object,
-    metadata: { namespace: "default", ...mappingAt(object, "metadata") },
-    data: { ...mappingAt(object, "data"), ...Object.fromEntries(encoded) },
-  }
-}
+const inNamespace = (object: JsonObject): JsonObject => ({
+  ...object,
+  metadata: { namespace: "default", ...mappingAt(object, "metadata") },
+})

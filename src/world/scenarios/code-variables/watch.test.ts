@@ -191,6 +191,11 @@ describe("a goal still passes @medium", () => {
     expect(verdictAfter(startWith(deployment(crashes)), command, deployment(crashes, "copy"))).toBe("passed")
   })
 
+  test("after an example is applied, and after a one-off command in the author's image", () => {
+    const command = "kubectl apply -f cinema.yaml && kubectl run once --image=example.com/api:1 --restart=Never -- true"
+    expect(verdictAfter(startWith(deployment(crashes)), command)).toBe("passed")
+  })
+
   test("while the ConfigMap with the variables is missing", () => {
     expect(verdictAfter(startWith(withConfigMap), "kubectl delete configmap code")).toBe("passed")
   })

@@ -13,6 +13,7 @@ import { derived } from "../../../core/base/memo.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { EtcdReader } from "../conditions/cluster-reader.ts"
 import { kindNamed } from "../conditions/objects.ts"
+import { examples } from "../examples.ts"
 import type { GoalState } from "../goals.ts"
 import { isTerminating } from "../preserve/inventory.ts"
 import { isInScope } from "../preserve/rules.ts"
@@ -85,7 +86,7 @@ export function watchVariables(ctx: RunContext, isGrading = false): void {
     (!learners.has(use.id) &&
       commands.some(({ text, isNew }) => isNew || states(text, use, [written ?? {}, before.given])))
   const given = withUses(before?.given ?? {}, uses.filter(isAuthors))
-  const changes = uses.flatMap((use) => changeIn(use, [written ?? {}, given]) ?? [])
+  const changes = uses.flatMap((use) => changeIn(use, [written ?? {}, given, givenInExamples(examples)]) ?? [])
   save({ given, changes })
 }
 
@@ -170,3 +171,13 @@ const readScript = derived((script: WrittenScript): { readonly given?: GivenVari
 
 /** The variables in the manifests that a script has or quotes. Undefined if it mentions no code variable. */
 const givenInScript = (script: WrittenScript): GivenVariables | undefined => readScript(script).given
+
+/** A learner may apply the example files. Only their images count, because a workload's name may be the learner's too. */
+const givenInExamples = derived((files: typeof examples): GivenVariables => {
+  const objects = Object.values(files).flatMap((text) => (text.includes(codeVariablePrefix) ? objectsInText(text) : []))
+  const uses = usesIn(objects).filter(({ variables }) => Object.keys(variables).length > 0)
+  return withUses(
+    {},
+    uses.map((use) => ({ ...use, keys: use.keys.slice(-1) })),
+  )
+})

@@ -58,7 +58,7 @@ interface Variable {
   readonly isSecret: boolean
 }
 
-export function variablesOf(own: JsonObject, lookup: Lookup): ReadonlyMap<string, Variable> {
+function variablesOf(own: JsonObject, lookup: Lookup): ReadonlyMap<string, Variable> {
   const variables = new Map<string, Variable>()
   const dataOf = (isSecret: boolean, reference: JsonObject): JsonObject =>
     mappingAt(lookup(isSecret ? "Secret" : "ConfigMap", textAt(reference, "name")), "data")

@@ -1,10 +1,11 @@
 // What a stand-in logs about its calls.
+import { shownHost } from "../../../../core/api/calls/calls.ts"
 import type { Call, CallKind, Target } from "../../../../core/api/calls/contract.ts"
 import { callsVariable } from "../../../../core/api/calls/stated-calls.ts"
 import { hostHeaderOf, statusLine } from "../../../net/web.ts"
 import { callError, otherProtocol, type CallResult } from "../calls.ts"
 
-const addressOf = ({ host, port }: Target): string => `${host}:${port}`
+const addressOf = ({ host, port }: Target): string => (port === 0 ? host : `${host}:${port}`)
 
 /** The error as Go's clients word it. Undefined if the call succeeded. A stand-in does not know the real paths, so a 404 is a success. */
 export function failureOf(call: Call, target: Target, result: CallResult, hasTimedOut: boolean): string | undefined {
@@ -37,7 +38,7 @@ export function callsNotice(calls: readonly Call[], problems: readonly string[])
   const lists = Object.entries(headings).flatMap(([kind, heading]) => {
     const addresses = calls
       .filter((call) => call.kind === kind)
-      .map(({ targets }) => targets.map(addressOf).join(" or "))
+      .map((call) => shownHost(call, call.targets.map(addressOf).join(" or ")))
     return addresses.length > 0 ? `${heading} ${addresses.join(", ")}.` : []
   })
   const changed = calls.flatMap(({ isChanged, targets: [{ host }] }) =>

@@ -13,6 +13,7 @@ import { initialCounts, requestMetrics } from "../servers/request-metrics.ts"
 import { reviewIn } from "../webhook-server.ts"
 import { answerTo, failureAnswer, requestLine } from "./answer.ts"
 import { callsNotice } from "./call-text.ts"
+import { mayCall } from "./gaps.ts"
 import { logAnswer, placeholder, settingsOf } from "./placeholder.ts"
 import {
   beginRound,
@@ -41,7 +42,7 @@ type StandIn = Server<Memory, Tag>
 const intervalMicros = seconds(5)
 const retryMicros = seconds(2)
 /** A Job is often created together with its database, and its program usually retries for a while. */
-const jobPatienceMicros = seconds(60)
+const jobRetryMicros = seconds(60)
 
 const callerOf = ({ config }: StandIn): Caller => config.caller as Caller
 
@@ -70,8 +71,8 @@ function makeStartCalls(server: StandIn): void {
 
 function onStartCalls(server: StandIn, error: string | undefined): void {
   if (error === undefined) return finishes(server) ? server.exit(0) : serve(server)
-  const patienceMicros = callerOf(server).role === "init" ? Infinity : finishes(server) ? jobPatienceMicros : 0
-  if (server.uptimeMicros - (settingsOf(server).startMicros ?? 0) >= patienceMicros) {
+  const retryForMicros = callerOf(server).role === "init" ? Infinity : finishes(server) ? jobRetryMicros : 0
+  if (server.uptimeMicros - (settingsOf(server).startMicros ?? 0) >= retryForMicros) {
     log(server, "FATAL", error)
     return server.exit(1)
   }
@@ -81,8 +82,7 @@ function onStartCalls(server: StandIn, error: string | undefined): void {
 
 function serve(server: StandIn): void {
   server.memory = { ...server.memory, stage: "serving" }
-  if (callerOf(server).addresses.length + callerOf(server).stated.length > 0)
-    server.inBackground("calls", intervalMicros, { type: "interval" })
+  if (mayCall(server.config)) server.inBackground("calls", intervalMicros, { type: "interval" })
 }
 
 function onInterval(server: StandIn): void {
@@ -133,10 +133,11 @@ export const callingPlaceholder: Handler<Memory, Tag> = {
   http(server, request) {
     if (server.isProbe(request) || (request.method === "POST" && reviewIn(request)))
       return placeholder.http(server, request)
-    if (request.acceptsExposition || request.path === "/metrics")
+    const given = request.headers?.[trailHeader]
+    if (request.acceptsExposition || (request.path === "/metrics" && given === undefined))
       return server.respond(request, metricsResponse(request, requestMetrics(server.memory.counts)))
     server.tally({ ...server.memory, openRequests: server.memory.openRequests + 1 })
-    const trail = request.headers?.[trailHeader] ?? firstTrail(servicesSelecting(server.directory)(callerOf(server)))
+    const trail = given ?? firstTrail(servicesSelecting(server.directory)(callerOf(server)))
     const calls = trail === repeated ? [] : callsOf(server, "needed", "optional")
     beginRound(ownerOf(server), { purpose: { type: "request", request, arrivedAt: server.now }, calls, trail })
   },

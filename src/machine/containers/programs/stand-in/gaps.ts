@@ -42,6 +42,10 @@ export function note({ table, context, config }: ContainerHost, text: string): v
 /** Whether a placeholder takes over if the container's program turns out not to be simulated. */
 export const hasPlaceholder = ({ standIn, fallback }: ProcessConfig): boolean => (standIn ?? fallback) !== undefined
 
+/** Whether a placeholder would have addresses to call, or a wrong ORRERY_CALLS to report. */
+export const mayCall = ({ caller }: ProcessConfig): boolean =>
+  caller !== undefined && [caller.addresses, caller.stated, caller.problems].some(({ length }) => length > 0)
+
 export function recordGap(host: ContainerHost, session: string, gap: "program" | "other"): void {
   const { config } = host
   const matters = session === mainSession ? hasPlaceholder(config) || config.isBuildStep : isProbeOrHook(host, session)
@@ -136,8 +140,11 @@ export function reportedCode(host: ContainerHost, session: string, code: number,
 export function replaceFailedScript(host: ContainerHost, code: number): boolean {
   const { table, config } = host
   const gap = table.gaps?.get(mainSession)
-  if (!gap || table.isTerminating || (code === 0 && (gap === "other" || config.standIn?.finishes))) return false
-  note(host, `the command depends on parts of the image that are not simulated, so its exit code ${code} is ignored`)
+  // A script that finishes may have been assumed to reach a server, as in `until pg_isready`. The placeholder makes that call.
+  const isDone = code === 0 && (gap === "other" || (config.standIn?.finishes && !mayCall(config)))
+  if (!gap || table.isTerminating || isDone) return false
+  if (code !== 0 || !config.standIn?.finishes)
+    note(host, `the command depends on parts of the image that are not simulated, so its exit code ${code} is ignored`)
   table.pendingExec = { process: 0, argv: [placeholderPath], env: config.env }
   return true
 }

@@ -84,6 +84,7 @@ function continueRound<Purpose>(owner: RoundOwner<Purpose>, round: Round<Purpose
 
 function send<Purpose>({ server }: RoundOwner<Purpose>, attempt: Omit<CallInFlight<Purpose>, "type" | "sentAt">): void {
   const { targets, protocol, path } = attempt.call
+  const target = targets[attempt.target] ?? targets[0]
   const web: WebRequest = {
     type: "container/get",
     path,
@@ -95,8 +96,8 @@ function send<Purpose>({ server }: RoundOwner<Purpose>, attempt: Omit<CallInFlig
   server.call(
     {
       type: "call",
-      ...(targets[attempt.target] ?? targets[0]),
-      request: protocol === "connection" ? { type: "container/connect" } : web,
+      ...target,
+      ...(target.port !== 0 && { request: protocol === "connection" ? { type: "container/connect" } : web }),
       connectLimitMicros,
       limitMicros: responseLimitMicros,
     },

@@ -75,7 +75,8 @@ function HowToAdd({ command }: { readonly command: string }): ReactNode {
   return (
     <>
       <p className="mt-0.5 text-muted">
-        {t("traffic>note>addHow")} <ManualLink topic="calls">{t("traffic>note>manual")}</ManualLink>
+        {t("traffic>note>addHow")}{" "}
+        <ManualLink topic="own-system#change-or-add-a-call">{t("traffic>note>manual")}</ManualLink>
       </p>
       <div className="flex items-center gap-1">
         <code translate="no" className="min-w-0 rounded bg-hover px-1 wrap-anywhere">
