@@ -13,6 +13,7 @@ openCatalogue()
 const healthy: RuntimeFacts = {
   listeningPorts: () => undefined,
   loopbackPorts: () => [],
+  caller: () => undefined,
   nameServer: () => undefined,
   log: () => [],
   demoServer: () => undefined,

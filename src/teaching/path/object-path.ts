@@ -9,7 +9,8 @@ import { wordsOf } from "../diagnosis/phrases.ts"
 import { rootCauses } from "../diagnosis/root-causes.ts"
 import { isDeleting, keyOf, type DiagnosisContext, type Subject } from "../diagnosis/rule.ts"
 import { autoscalerTrack } from "./autoscaler-track.ts"
-import type { Gate, Path, Track } from "./contract.ts"
+import { brokenCallTrack } from "./call-track.ts"
+import { endOf, type Gate, type Path, type Track } from "./contract.ts"
 import { nodeTrack } from "./node-track.ts"
 import { withOwnStops } from "./own-stops.ts"
 import { podTrack, workloadKinds, workloadTracks } from "./pod/workload-tracks.ts"
@@ -30,7 +31,9 @@ export function objectPath(key: string, snapshot: ClusterSnapshot): Path | undef
   const ofNode = key.startsWith("nodes/") ? nodeTrack(key.slice("nodes/".length), ctx) : undefined
   const isLive = subject !== undefined && !isDeleting(subject)
   const usual = ofNode ? [ofNode] : isLive ? tracksOf(subject, ctx) : []
-  const tracks = isLive ? withOwnStops(usual, subject, ctx) : usual
+  const own = isLive ? withOwnStops(usual, subject, ctx) : usual
+  const call = isLive && own.length > 0 && !own.some(endOf) ? brokenCallTrack(subject, ctx) : undefined
+  const tracks = call ? [...own, call] : own
   const owner = subject?.kind.kind === "Pod" ? keyOf(topOwnerOf(subject.object, ctx)) : key
   return tracks.length > 0 ? { tracks, ...(owner !== key && { owner }) } : undefined
 }

@@ -1,25 +1,27 @@
 import { readdirSync, readFileSync } from "node:fs"
 import { describe, expect, test } from "vitest"
 import { minutes, seconds } from "../../core/base/time.ts"
-import { applyObjects, objectsOfWorkload, visit } from "../../dev/testing/systems.ts"
+import { applyObjects, objectsOfWorkload, visit, type SystemWorkload } from "../../dev/testing/systems.ts"
 import { sharedFolder } from "../../dev/testing/tables.ts"
-import { boot } from "./headless-cluster.ts"
+import { boot, type HeadlessCluster } from "./headless-cluster.ts"
 import { defaultTopology } from "./topology.ts"
 
-function running(workloads, topology = {}) {
+function running(workloads: SystemWorkload[], topology = {}) {
   const cluster = boot({ ...defaultTopology, nodes: 2, ...topology })
   applyObjects(cluster, workloads.flatMap(objectsOfWorkload))
   cluster.run(seconds(20))
   return cluster
 }
 
-const logOf = (cluster, name) => cluster.command(`kubectl logs -l app=${name} --tail=-1`).output
-const requestsAt = (cluster, name) => logOf(cluster, name).match(/answered GET/g)?.length ?? 0
-const urlsOf = (names) => Object.fromEntries(names.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`]))
+const logOf = (cluster: HeadlessCluster, name: string) =>
+  cluster.command(`kubectl logs -l app=${name} --tail=-1`).output
+const requestsAt = (cluster: HeadlessCluster, name: string) => logOf(cluster, name).match(/answered GET/g)?.length ?? 0
+const urlsOf = (names: string[]) =>
+  Object.fromEntries(names.map((name) => [`${name.toUpperCase()}_URL`, `http://${name}`]))
 
 describe("the work for one request @medium", () => {
   const layers = [["top"], ["a1", "b1"], ["a2", "b2"], ["a3", "b3"], ["a4", "b4"], ["end"]]
-  const ladder = (kind) =>
+  const ladder = (kind: string) =>
     layers.flatMap((layer, i) => {
       const below = layers[i + 1] ?? ["top"]
       const env = { ...urlsOf(below), ORRERY_CALLS: below.map((name) => `${name}=${kind}`).join() }
@@ -44,9 +46,9 @@ test("a call to a list succeeds while one of its members answers @medium", () =>
     { name: "web", port: 80, env: { BROKERS: "broker-1:9092,broker-2:9092" } },
     ...["broker-1", "broker-2"].map((name) => ({ name, port: 9092 })),
   ])
-  const lostWithout = (name) => {
+  const lostWithout = (name: string) => {
     cluster.enter(`kubectl scale deployment ${name} --replicas=0 && sleep 5`)
-    return visit(cluster, ["web"])[0].lost
+    return visit(cluster, ["web"])[0]?.lost
   }
   expect(["broker-1", "broker-2"].map(lostWithout)).toEqual([0, 5])
 })
@@ -82,7 +84,7 @@ test("before profile 7, a stand-in calls nothing @medium", () => {
 
 const systems = sharedFolder("manifests/systems")
 
-function published(name, namespace = "default") {
+function published(name: string, namespace = "default") {
   const path = `${systems}/${name}`
   const files = name.endsWith(".yaml") ? [path] : readdirSync(path).map((file) => `${path}/${file}`)
   const cluster = boot({ ...defaultTopology, nodes: 6 })
@@ -91,7 +93,7 @@ function published(name, namespace = "default") {
   const { output, problem } = cluster.command(`kubectl apply -n ${namespace} -f -`, { stdin })
   expect(problem).toBe("")
   cluster.run(minutes(3))
-  return { cluster, notices: output.match(/^Orrery:.*/gm) }
+  return { cluster, notices: output.match(/^Orrery:.*/gm) ?? [] }
 }
 
 describe.skipIf(!systems)("a published system (needs the shared manifests) @slow", () => {
@@ -117,7 +119,7 @@ describe.skipIf(!systems)("a published system (needs the shared manifests) @slow
       ["kubectl scale deployment productcatalogservice --replicas=0", "3550: connect: connection refused"],
       ["kubectl set env deployment frontend CART_SERVICE_ADDR=cartservce:7070", "lookup cartservce: no such host"],
       ["kubectl apply -f -", "lookup productcatalogservice: i/o timeout"],
-    ]) {
+    ] as const) {
       const cluster = healthy.fork()
       cluster.enter(command, JSON.stringify({ ...policy, spec: { ...spec, policyTypes: ["Egress"] } }))
       cluster.run(minutes(1))

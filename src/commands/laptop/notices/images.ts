@@ -37,7 +37,10 @@ export function* imageNotices({ object, request, isNew }: Written): NetworkRun<I
   for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
     const { name, image = "", imagePullPolicy, env = [] } = container
     const reference = referenceOf(image)
-    const variable = env.find((each) => isStandInVariable(each.name) && isWritten(`{"name":"${each.name}","value`))
+    const variable = env.find(
+      (each) =>
+        isStandInVariable(each.name) && isWritten(each.name) && isWritten(JSON.stringify(each.value ?? "valueFrom")),
+    )
     if (!reference) continue
     if (isDescribed(reference.repository)) {
       if (variable)

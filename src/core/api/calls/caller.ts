@@ -22,13 +22,7 @@ export function callerOf(pod: PodSource, container: Container, surroundings: Sur
     .filter(({ host }) => !aliases.includes(host))
     .map((address) => (referenced.has(address.origin.name) ? { ...address, isInCommand: true as const } : address))
   const statement = texts.find(({ origin }) => origin.type === "variable" && origin.name === callsVariable)
-  const isIncomplete = lacksSource(pod, container, surroundings)
-  const hasAddress = (name: string): boolean =>
-    (isIncomplete && name === name.toUpperCase() && /[A-Z]/.test(name)) ||
-    addresses.some(
-      ({ origin, isWord }) =>
-        origin.type === "variable" && origin.name === name && !(isWord && name === name.toLowerCase()),
-    )
+  const isComplete = !statement || !lacksSource(pod, container, surroundings)
   return {
     namespace: pod.metadata.namespace ?? "default",
     workload: workloadOf(pod),
@@ -36,7 +30,7 @@ export function callerOf(pod: PodSource, container: Container, surroundings: Sur
     role: roleOf(pod, container),
     labels: pod.metadata.labels ?? {},
     addresses,
-    ...readStatedCalls(statement?.text ?? "", hasAddress),
+    ...readStatedCalls(statement?.text ?? "", { addresses, isComplete }),
   }
 }
 

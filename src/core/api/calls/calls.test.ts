@@ -1,12 +1,21 @@
 import { describe, expect, test } from "vitest"
+import type { JsonObject } from "../../base/json.ts"
 import { callerOf } from "./caller.ts"
 import { callsIn, shownHost } from "./calls.ts"
-import { directoryOf, hostsEntryOf, withEntry } from "./directory.ts"
+import type { Call } from "./contract.ts"
+import { directoryOf, hostsEntryOf, withEntry, type Directory } from "./directory.ts"
+import type { PodSource } from "./given-texts.ts"
 
-const service = (name, ports, { namespace = "shop", ...spec } = {}) => ({
+type Port = number | JsonObject
+
+const service = (name: string, ports: Port | Port[], { namespace = "shop", ...spec }: JsonObject = {}) => ({
   kind: "Service",
   metadata: { name, namespace },
-  spec: { selector: { app: name }, ports: [ports].flat().map((port) => (port.port ? port : { port })), ...spec },
+  spec: {
+    selector: { app: name },
+    ports: [ports].flat().map((port) => (typeof port === "number" ? { port } : port)),
+    ...spec,
+  },
 })
 const cluster = [
   service("web", 80),
@@ -20,14 +29,27 @@ const cluster = [
   service("peers", { port: 80, targetPort: 8080 }, { clusterIP: "None" }),
   service("portless", [], { clusterIP: "None" }),
   service("app", 3000),
-  service("undeployed", 80, { selector: undefined, externalName: "other.team.svc.cluster.local" }),
+  service("undeployed", 80, { selector: {}, externalName: "other.team.svc.cluster.local" }),
   service("search", 9200, { namespace: "tools" }),
-  service("cloud-db", 5432, { selector: undefined, externalName: "db.example.com" }),
+  service("cloud-db", 5432, { selector: {}, externalName: "db.example.com" }),
   { kind: "Deployment", metadata: { name: "reports", namespace: "shop" } },
 ]
 const directory = directoryOf(cluster)
 
-function callerWith({ env = {}, file, fileName = "app.yaml", isInit = false, name = "web", ...fields }) {
+const podWith = (spec: JsonObject, name = "web") =>
+  ({ metadata: { name, namespace: "shop", labels: { app: name } }, spec }) as unknown as PodSource
+
+type Given = {
+  env?: object
+  file?: string
+  fileName?: string
+  isInit?: boolean
+  name?: string
+  args?: string[]
+  envFrom?: JsonObject[]
+}
+
+function callerWith({ env = {}, file, fileName = "app.yaml", isInit = false, name = "web", ...fields }: Given) {
   const container = {
     name: "main",
     env: Object.entries(env).map(([variable, value]) => ({ name: variable, value })),
@@ -38,17 +60,19 @@ function callerWith({ env = {}, file, fileName = "app.yaml", isInit = false, nam
     [isInit ? "initContainers" : "containers"]: [container],
     volumes: [{ name: "config", configMap: { name: "files" } }],
   }
-  const objects = {
+  const objects: Record<string, JsonObject> = {
     "configmaps/shop/files": { data: file ? { [fileName]: file } : {} },
     "configmaps/shop/shared": { data: { API_URL: "http://api:8080", DB_HOST: "db" } },
   }
-  const pod = { metadata: { name, namespace: "shop", labels: { app: name } }, spec }
-  return callerOf(pod, container, { object: (key) => objects[key], automatic: { API_SERVICE_HOST: "10.96.0.9" } })
+  return callerOf(podWith(spec, name), container, {
+    object: (key) => objects[key],
+    automatic: { API_SERVICE_HOST: "10.96.0.9" },
+  })
 }
 
-const summary = ({ kind, protocol, targets, path }) =>
+const summary = ({ kind, protocol, targets, path }: Call) =>
   `${kind} ${protocol} ${targets.map(({ host, port }) => `${host}:${port}`).join("|")}${path === "/" ? "" : path}`
-const callsOf = (given, known = directory) => callsIn(known)(callerWith(given)).map(summary)
+const callsOf = (given: Given, known = directory) => callsIn(known)(callerWith(given)).map(summary)
 
 const api = "needed http api:8080"
 const db = "needed connection db:5432"
@@ -134,9 +158,9 @@ describe("an address is found", () => {
       { field: "args[1]" },
       { field: "data[app.yaml]", line: 2 },
     ])
-    const pod = { metadata: { name: "web", namespace: "shop" }, spec: {} }
+    const pod = podWith({})
     const secret = { data: { url: btoa("postgres://ada:p@ss@db/shop\n") } }
-    expect(callerOf(pod, { env }, { object: () => secret }).addresses).toMatchObject([
+    expect(callerOf(pod, { name: "a", env }, { object: () => secret }).addresses).toMatchObject([
       { host: "db", port: 5432, origin: { field: "data[url]", source: { kind: "Secret", name: "login" } } },
     ])
   })
@@ -184,6 +208,15 @@ test.each([
   expect(callsOf({ env: { PEER: address } }).map((call) => call.split(" ")[0])).toEqual([kind])
 })
 
+test("an unknown name with the port of a store is a mistake, unless that store is in use", () => {
+  const wrong = { env: { URL: "postgres://postgres" } }
+  const inUse = withEntry(directory, hostsEntryOf(callerWith({ name: "api", env: { DB_HOST: "db" } })))
+  expect([...callsOf(wrong), ...callsOf(wrong, inUse)]).toEqual([
+    "needed connection postgres:5432",
+    "outside connection postgres:5432",
+  ])
+})
+
 test("traces and metrics are optional, but a prefix of all names does not make them so", () => {
   const known = directoryOf([service("otel-shop-api", 80), service("otel-shop-jaeger", 80)])
   const env = { API_HOST: "otel-shop-api", UI_HOST: "otel-shop-jaeger" }
@@ -198,10 +231,13 @@ test("traces and metrics are optional, but a prefix of all names does not make t
 })
 
 test("an address that has replaced a working one is called, but not one that came first", () => {
-  const [working, changed] = ["db", "elsewhere.example.com"].map((host) => ({ env: { DB_HOST: host, B_HOST: "x" } }))
-  const after = (...versions) =>
+  const [working, changed] = [
+    { env: { DB_HOST: "db", B_HOST: "x" } },
+    { env: { DB_HOST: "elsewhere.example.com", B_HOST: "x" } },
+  ]
+  const after = (...versions: Given[]) =>
     versions.reduce((known, each) => withEntry(known, hostsEntryOf(callerWith(each))), directory)
-  const kinds = (known) => callsOf(changed, known).map((call) => call.split(" ")[0])
+  const kinds = (known: Directory) => callsOf(changed, known).map((call) => call.split(" ")[0])
   expect(kinds(after(working, changed))).toEqual(["needed", "outside"])
   expect(kinds(after(changed, working))).toEqual(["outside", "outside"])
 })
@@ -228,14 +264,16 @@ test("a default in a file does not count if its variable is given, and neither d
   expect(callsOf({ env: { URL: "https://example.com" }, file: "a: 1\nurl: ${URL:http://api:8080}" })).toEqual([
     "outside https example.com:443",
   ])
-  const pod = { metadata: {}, spec: { hostAliases: [{ ip: "10.0.0.9", hostnames: ["api"] }] } }
-  expect(callerOf(pod, { args: ["api:8080"] }, { object: () => undefined }).addresses).toEqual([])
+  const pod = podWith({ hostAliases: [{ ip: "10.0.0.9", hostnames: ["api"] }] })
+  expect(callerOf(pod, { name: "a", args: ["api:8080"] }, { object: () => undefined }).addresses).toEqual([])
 })
 
 test("a Secret's path and its hosts outside the cluster are not shown", () => {
   const secret = { stringData: { HOOK: "http://api:8080/hooks/s3cr3t", TOKEN_URL: "s3cr3t" } }
-  const pod = { metadata: { name: "web", namespace: "shop" }, spec: {} }
-  const calls = callsIn(directory)(callerOf(pod, { envFrom: [{ secretRef: { name: "a" } }] }, { object: () => secret }))
+  const pod = podWith({})
+  const calls = callsIn(directory)(
+    callerOf(pod, { name: "a", envFrom: [{ secretRef: { name: "a" } }] }, { object: () => secret }),
+  )
   expect(calls.map((call) => shownHost(call, call.address.host) + call.path)).toEqual([
     "api/",
     "the address in TOKEN_URL/",
@@ -243,8 +281,11 @@ test("a Secret's path and its hosts outside the cluster are not shown", () => {
 })
 
 test("a full directory keeps its Services", () => {
-  const full = [...directory, ...Array.from({ length: 3_000 }, (_, i) => ({ type: "workload", name: `w${i}` }))]
-  const next = withEntry(full, { type: "workload", name: "new" })
+  const full = [
+    ...directory,
+    ...Array.from({ length: 3_000 }, (_, i) => ({ type: "workload", namespace: "shop", name: `w${i}` }) as const),
+  ]
+  const next = withEntry(full, { type: "workload", namespace: "shop", name: "new" })
   expect([next.length, next[0]]).toEqual([full.length, full[0]])
 })
 
@@ -255,7 +296,7 @@ describe("ORRERY_CALLS", () => {
     ])
   })
 
-  const stating = (text) => ({ env: { API_URL: "http://api.shop:8080", ORRERY_CALLS: text } })
+  const stating = (text: string) => ({ env: { API_URL: "http://api.shop:8080", ORRERY_CALLS: text } })
 
   test.each([
     ["api=optional", ["optional http api.shop:8080"]],
@@ -278,6 +319,8 @@ describe("ORRERY_CALLS", () => {
     ["API_ADDR=unused", "no variable API_ADDR with an address"],
     ["optional", "as in db=optional"],
     ["api:optional", "an address must look like"],
+    ["aip=optional", "no such address, but it has api"],
+    ["api:8081=unused", "the container has no such address"],
     ["db:99999", "an address must look like"],
     ["s3://ada:secret@bucket", '"s3://bucket" in'],
   ])("%j is ignored, and the other entries count", (entry, problem) => {

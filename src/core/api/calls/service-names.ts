@@ -5,6 +5,7 @@ import { isNear, isTypoOf } from "../../base/spelling.ts"
 import { fromMap, matches } from "../selectors.ts"
 import type { Address, Caller, ServiceName } from "./contract.ts"
 import type { Directory, DirectoryEntry, KnownService } from "./directory.ts"
+import { isStorePort } from "./protocols.ts"
 
 const indexOf = derived((directory: Directory) => {
   const services = directory.filter((entry) => entry.type === "service")
@@ -82,9 +83,21 @@ function resembles(name: string, port: number | undefined, entry: DirectoryEntry
   return sharesWords(name, entry.name) && (isSameName || (hasPort && ![80, 443, 8080].includes(port ?? 0)))
 }
 
+/** With "postgres:5432" beside a Service "pg" on that port that no stand-in is given, one of the two names is wrong. */
+function hasUnusedStore(namespace: string, port: number | undefined, directory: Directory): boolean {
+  if (port === undefined || !isStorePort(port)) return false
+  const given = directory.flatMap((entry) => (entry.type === "hosts" ? Object.values(entry.hosts).flat() : []))
+  const names = new Set(given.flatMap((host) => host.split(".")))
+  const stores = indexOf(directory).services.filter(
+    (service) =>
+      service.namespace === namespace && service.selector && service.ports.some((each) => each.port === port),
+  )
+  return stores.length > 0 && !stores.some(({ name }) => names.has(name))
+}
+
 /**
  * Whether an address that leads to no Service was meant for something in the cluster: a Service in another namespace or
- * with a similar name, or a workload that lacks its Service.
+ * with a similar name, a workload that lacks its Service, or a store that nothing uses.
  */
 export function resemblesCluster(
   { host, port }: Pick<Address, "host" | "port">,
@@ -96,5 +109,8 @@ export function resemblesCluster(
   if (port === 443 && second !== "" && rest.length === 0 && !indexOf(directory).namespaces.has(second)) return false
   const hasWrongSuffix = knownService(directory, { namespace: second, name: first }) !== undefined
   const named = serviceNamedBy(host, namespace, directory)
-  return hasWrongSuffix || (named !== undefined && directory.some((entry) => resembles(named.name, port, entry)))
+  if (hasWrongSuffix || !named) return hasWrongSuffix
+  return (
+    directory.some((entry) => resembles(named.name, port, entry)) || hasUnusedStore(named.namespace, port, directory)
+  )
 }

@@ -78,7 +78,10 @@ export const calls: readonly Bench[] = [
     unit: "×",
     aim: { atMost: 15 },
     run() {
-      const [one, ten] = [cpuPerSecond(shops(1), "front-0:8080", 5, 240), cpuPerSecond(shops(10), "front-0:8080", 5, 40)]
+      const [one, ten] = [
+        cpuPerSecond(shops(1), "front-0:8080", 5, 240),
+        cpuPerSecond(shops(10), "front-0:8080", 5, 40),
+      ]
       return { value: ten / one, beside: { "ms/request": one * 200, "ms/request, tenfold": ten * 200 } }
     },
   },

@@ -42,11 +42,11 @@ function isStandIn({ status }: Pod, { name, image = "" }: Container): boolean {
   return own?.imageID ? runsStandIn(own) : standIn(image)
 }
 
-/** The calls of a Pod's containers, as new containers would be given them. */
+/** The calls of a Pod's containers. A stand-in that runs keeps the addresses that it started with. */
 export function callsOfPod(pod: Pod, ctx: ClusterSnapshot): readonly ContainerCall[] {
   if (!hasUpstreams(pod.metadata.namespace)) return []
   return [...(pod.spec.initContainers ?? []), ...pod.spec.containers].flatMap((container) => {
-    const caller = callerOf(pod, container, ctx)
+    const caller = ctx.runtime?.caller(pod, container.name) ?? callerOf(pod, container, ctx)
     if (caller.addresses.length + caller.stated.length === 0) return []
     const isByStandIn = isStandIn(pod, container)
     const calls = callsIn(directoryAt(ctx))(isByStandIn ? caller : { ...caller, stated: [] })
@@ -65,8 +65,9 @@ const originText = ({ type, name, source }: Origin, container: string): string =
   type === "variable" ? name : source ? `${source.kind} ${source.name}` : `the command of ${container}`
 
 export function upstreamsOf(pod: Pod, ctx: ClusterSnapshot): readonly Upstream[] {
+  const finished = (pod.status.initContainerStatuses ?? []).filter(({ state }) => state?.terminated?.exitCode === 0)
   return callsOfPod(pod, ctx)
-    .filter(isDependency)
+    .filter((call) => isDependency(call) && !finished.some(({ name }) => name === call.container))
     .flatMap(({ address: { host, port, origin }, container }) => {
       const service = serviceAskedFor(host, pod, ctx)
       return service ? { ...service, host, port, origin: originText(origin, container) } : []

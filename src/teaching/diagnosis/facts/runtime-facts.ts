@@ -1,4 +1,5 @@
 // What machines know and the API does not: listening ports, logs, packet rules and routes.
+import type { Caller } from "../../../core/api/calls/contract.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { textAt } from "../../../core/base/json-path.ts"
 import { seconds, type Micros } from "../../../core/base/time.ts"
@@ -28,6 +29,8 @@ export interface RuntimeFacts {
   loopbackPorts(pod: Pod): readonly number[]
   /** The first name server in the /etc/resolv.conf that a running Pod was given. */
   nameServer(pod: Pod): string | undefined
+  /** The addresses that a running stand-in was given when it started. */
+  caller(pod: Pod, container: string): Caller | undefined
   /** The last lines of a container's log. While it runs, only those of the last minute. */
   log(pod: Pod, container: string, tailLines?: number): readonly string[]
   /** The state of version 2 of the demo server, if the Pod runs it. */
@@ -73,6 +76,11 @@ export function runtimeFacts(kernel: Kernel): RuntimeFacts {
   )
   const hostOf = ({ spec }: Pod): Host | undefined => hosts.get(spec.nodeName ?? "")
   const loopbackPorts = (pod: Pod): readonly number[] => loopbackOnly(hostOf(pod), pod.status.podIP ?? "")
+  const processesOf = (pod: Pod): readonly Partial<ProcessConfig>[] =>
+    (hostOf(pod)?.actors ?? []).flatMap((actor) => {
+      const { config } = (actor?.condition === "running" ? actor.state : {}) as { config?: Partial<ProcessConfig> }
+      return config?.address !== undefined && config.address === pod.status.podIP ? config : []
+    })
   const endAt = (name: string): Machine => {
     const host = hosts.get(name)
     return { name, address: textAt(host?.spec.facts, "address"), network: networkOf(host) }
@@ -89,10 +97,9 @@ export function runtimeFacts(kernel: Kernel): RuntimeFacts {
       return ports.filter((port) => !loopbackPorts(pod).includes(port)).toSorted((a, b) => a - b)
     },
     loopbackPorts,
+    caller: (pod, container) => processesOf(pod).find(({ caller }) => caller?.container === container)?.caller,
     nameServer(pod) {
-      const text = (hostOf(pod)?.actors ?? [])
-        .map((actor) => (actor?.condition === "running" ? (actor.state as { config?: Partial<ProcessConfig> }) : {}))
-        .find(({ config }) => config?.files && config.address === pod.status.podIP)?.config?.files?.["/etc/resolv.conf"]
+      const text = processesOf(pod).find(({ files }) => files)?.files?.["/etc/resolv.conf"]
       return text === undefined || pod.spec.hostNetwork ? undefined : parseResolvConf(text).servers[0]
     },
     demoServer(pod) {

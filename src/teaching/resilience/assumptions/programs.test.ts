@@ -45,7 +45,10 @@ test("a stand-in does not call an address that is assumed to answer", () => {
     caller,
     service("db", "selector: {app: db}, ports: [{port: 5432}]"),
   ])
-  expect(listAt(objects[0], "spec", "containers")[0].env.at(-1)).toEqual({ name: "ORRERY_CALLS", value: "db=outside" })
+  expect(listAt(listAt(objects[0], "spec", "containers")[0], "env").at(-1)).toEqual({
+    name: "ORRERY_CALLS",
+    value: "db=outside",
+  })
 })
 
 test("a server that no Service selects is suspect, unless it needs none", () => {

@@ -1,7 +1,7 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { standInsOf } from "../../../core/api/images/assumptions.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
-import { apiSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
+import { cardSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import { profileOf } from "../../../world/cluster/profiles.ts"
 import type { Topology } from "../../../world/cluster/topology.ts"
 import { clientOf } from "../../observers/traffic-view.ts"
@@ -46,7 +46,7 @@ export class CallNoteFeed {
     const noteOf = (): CallNote | undefined => {
       if (targets.length === 0 || !runsStandIns(objects)) return undefined
       if (!profileOf(topology).standInCalls) return { type: "earlier-profile" }
-      return mayNameServices ? uncalledNote(new ObjectIndex(objects.all), apiSnapshot(kernel), targets) : undefined
+      return mayNameServices ? uncalledNote(new ObjectIndex(objects.all), cardSnapshot(kernel), targets) : undefined
     }
     const callNote = noteOf() ?? null
     if (JSON.stringify(callNote) === this.#sent) return {}

@@ -25,6 +25,8 @@ interface Workload {
   readonly object: ApiObject
   /** Its template as a Pod, so that a workload keeps its calls while it has no Pods. */
   readonly pod: Pod
+  /** One of its Pods with a stand-in, which may have started with other addresses. */
+  readonly running: Pod | undefined
   readonly services: readonly Service[]
 }
 
@@ -58,9 +60,7 @@ function workloadsIn(index: ObjectIndex, services: readonly Service[]): readonly
   const topOf = (pod: Pod): ApiObject | undefined =>
     index.all.get(index.ancestry(podKey(pod)).findLast(isWorkload) ?? "")
   // Only a Pod's status says for certain which containers are stand-ins.
-  const statuses = new Map(
-    index.pods.filter((pod) => standInsOf(pod).length > 0).map((pod) => [topOf(pod), pod.status]),
-  )
+  const running = new Map(index.pods.filter((pod) => standInsOf(pod).length > 0).map((pod) => [topOf(pod), pod]))
   return objectsOf(index, ...workloadPlurals)
     .filter((object) => isUsersObject(object) && !isWorkload(index.ownerKey(object)))
     .toSorted((a, b) => Number(a.metadata.name > b.metadata.name) - Number(a.metadata.name < b.metadata.name))
@@ -73,8 +73,8 @@ function workloadsIn(index: ObjectIndex, services: readonly Service[]): readonly
         const selector = own.namespace === namespace ? fromMap(spec?.selector ?? {}) : []
         return selector.length > 0 && matches(selector, metadata.labels)
       }
-      const pod = { ...template, metadata, status: statuses.get(object) ?? {} } as Pod
-      return { object, pod, services: services.filter(selects) }
+      const pod = { ...template, metadata, status: running.get(object)?.status ?? {} } as Pod
+      return { object, pod, running: running.get(object), services: services.filter(selects) }
     })
 }
 
@@ -115,7 +115,7 @@ export function uncalledNote(
   const entrances = entrancesIn(index, services, targets)
   const called = new Set(
     workloads
-      .flatMap(({ pod }) => callsOfPod(pod, cluster))
+      .flatMap(({ pod, running }) => [pod, ...(running ? [running] : [])].flatMap((each) => callsOfPod(each, cluster)))
       .flatMap(({ kind, service }) => (service && kind !== "unused" && kind !== "outside" ? keyOf(service) : [])),
   )
   const hasServiceIn =

@@ -1,11 +1,13 @@
 import type { Pod } from "../../../../core/api/kinds/core/pod/types.ts"
 import { nameOf, textAt } from "../../../../core/base/json-path.ts"
 import { defineCause, type Reason } from "../../cause.ts"
-import { isServing, podKey, selectedBy, serviceAt, serviceKey } from "../../facts/pods.ts"
+import { topOwnerOf } from "../../facts/pod-case.ts"
+import { isServing, podKey, selectedBy, serviceAt, serviceKey, type Service } from "../../facts/pods.ts"
 import type { Upstream } from "../../facts/calls.ts"
 import type { DiagnosisContext } from "../../rule.ts"
 import { pathProblems } from "./connections.ts"
 import { resolverProblems } from "./dns.ts"
+import { noSuchPodPort } from "./requested-port.ts"
 
 const unknownHost = defineCause("not/upstream-unknown", {
   text: {
@@ -22,10 +24,19 @@ const unknownPort = defineCause("not/upstream-port", {
 })
 const brokenUpstream = defineCause("not/upstream", {
   text: {
-    default: "The application calls Service {{service}} (named in {{origin}}), which has a problem.",
-    down: "The application calls Service {{service}} (named in {{origin}}), which has no ready endpoints.",
+    default: "{{caller}} calls Service {{service}} (named in {{origin}}), which has a problem.",
+    down: "{{caller}} calls Service {{service}} (named in {{origin}}), which has no ready endpoints.",
   },
 })
+
+/** A client of a headless Service connects to a Pod's own port, whatever ports the Service lists. */
+export function closedPodPort(service: Service, port: number | undefined, ctx: DiagnosisContext): readonly Reason[] {
+  const pod = service.spec?.clusterIP === "None" ? selectedBy(ctx, service).find(isServing) : undefined
+  const open = pod && ctx.runtime?.listeningPorts(pod, "TCP")
+  if (!pod || !port || !open?.length || open.includes(port)) return []
+  return [noSuchPodPort({ name: pod.metadata.name, port, ports: open.join(", "), context: "others" }, podKey(pod))]
+}
+
 /** Why a Pod cannot resolve or reach an upstream. */
 export function upstreamProblems(pod: Pod, upstream: Upstream, ctx: DiagnosisContext): readonly Reason[] {
   const { name, namespace, host, origin, port } = upstream
@@ -47,12 +58,17 @@ export function upstreamProblems(pod: Pod, upstream: Upstream, ctx: DiagnosisCon
   const reasons = ctx.blockersOf(serviceKey(service))
   return [
     ...resolverProblems(pod, ctx),
+    ...closedPodPort(service, port, ctx),
     ...pathProblems(pod, service, port, ctx),
     ...(reasons.length > 0
       ? [
-          brokenUpstream({ service: name, origin, context: hasEndpoints ? "" : "down" }, serviceKey(service), {
-            reasons,
-          }),
+          brokenUpstream(
+            { caller: nameOf(topOwnerOf(pod, ctx)), service: name, origin, context: hasEndpoints ? "" : "down" },
+            serviceKey(service),
+            {
+              reasons,
+            },
+          ),
         ]
       : []),
   ]

@@ -1,4 +1,4 @@
-// A client asks for a port that nothing has. These causes are found from a request, and not from an object.
+// A client asks for a port that nothing has. These causes are found from a request or a call, and not from an object.
 import { defineCause } from "../../cause.ts"
 
 export const noSuchServicePort = defineCause("not/service-port", {
