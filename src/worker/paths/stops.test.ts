@@ -245,7 +245,7 @@ describe("a request", () => {
     [
       "from a Pod that is gone, in another namespace",
       ["kubectl create namespace t", once("wget -T2 -qO- web", "t")],
-      "name",
+      "name: Pod tmp, spec.containers[tmp].args[0]",
       "namespace: t  ≠",
     ],
     [

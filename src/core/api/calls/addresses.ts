@@ -68,10 +68,10 @@ function formCandidates(
   })
 }
 
-/** The hosts of a setting whose value is a bare name, or a list of them. SQL Server writes its port after a comma. */
+/** The hosts of a setting whose value is a bare name, or a list of them. A login may come first, and SQL Server writes its port after a comma. */
 function bareCandidates(line: Line, setting: Setting): readonly Candidate[] {
   const { key, value } = setting
-  const [, list = "", port] = /^(?:tcp:)?(.*?)(?:,(\d+))?,?$/.exec(value) ?? []
+  const [, list = "", port] = /^(?:tcp:|\w+:[^@]+@)?(.*?)(?:,(\d+))?,?$/.exec(value) ?? []
   const hosts = list.toLowerCase().split(/, */)
   if (!hosts.every(isHost)) return []
   const block = blockOf(line, setting)

@@ -95,6 +95,7 @@ describe("an address is found", () => {
     [{ ANY: "http://api:8080/users/@me" }, `${api}/users/@me`],
     [{ PEERS_HOST: "peers" }, "needed http peers:8080"],
     [{ PEERS_HOST: "portless" }, "needed connection portless:0"],
+    [{ DB_HOST: "guest:guest@db" }, db],
     [{ PGHOST: "db", PGPORT: "5433" }, "needed connection db:5433"],
     [{ DB_HOST: "db", DB_URL: "postgres://db" }, db],
     [{ ANY: "jdbc:postgresql://db:5432/shop?ssl=false" }, db],

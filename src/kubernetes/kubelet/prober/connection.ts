@@ -14,7 +14,7 @@ import type { PortTarget, ProbeTarget } from "./target.ts"
 /** A reply to a probe or a hook, or the failure of a connection that left the node. */
 export type Reply = Outcome | ExchangeFailed
 
-const isNodeLoopback = (host: string): boolean => isLoopbackName(host) || host === "0.0.0.0" || host === "::1"
+const isNodeLoopback = (host: string): boolean => isLoopbackName(host) || host === "::1"
 
 /** The address on which the server of that host listens. A Pod with `hostNetwork` listens on the node's. */
 export const addressOf = (context: Context, host: string): string =>

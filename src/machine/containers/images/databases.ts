@@ -153,7 +153,7 @@ const descriptions: readonly Description[] = [
       series: { 5: 5, 10: 11, 11: 8, 12: 2 },
       anyPatch: true,
       aliases: { lts: "11.8" },
-      variants: /^(bionic|focal|jammy|noble|ubi9?)$/,
+      variants: /^(bionic|focal|jammy|noble|ubi(9|10)?)$/,
     },
     sizeBytes: 105_000_000,
     system: "ubuntu",

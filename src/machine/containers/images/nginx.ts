@@ -71,6 +71,9 @@ const filesFor = (isRoot: boolean): Readonly<Record<string, string>> => ({
   [`${nginxRoot}/index.html`]: welcomePage,
   [`${nginxRoot}/50x.html`]: errorPage,
   "/etc/nginx/nginx.conf": mainFile(isRoot),
+  ...Object.fromEntries(
+    ["fastcgi", "scgi", "uwsgi"].map((name) => [`/etc/nginx/${name}_params`, `# Orrery: ${name} is not simulated\n`]),
+  ),
   "/etc/nginx/mime.types": "types {\n    text/html  html htm;\n    text/css   css;\n    text/plain txt;\n}\n",
   "/etc/nginx/conf.d/default.conf": defaultServer(isRoot ? 80 : 8080),
 })

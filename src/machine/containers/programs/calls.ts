@@ -29,7 +29,9 @@ export interface Call {
   readonly ownResolver?: true
 }
 
-export const isLoopbackName = (host: string): boolean => host === "localhost" || host.startsWith("127.")
+/** Linux sends a connection to 0.0.0.0 to the loopback interface. */
+export const isLoopbackName = (host: string): boolean =>
+  host === "localhost" || host === "0.0.0.0" || host.startsWith("127.")
 
 /** Queries a name server and returns its response, including an error response. */
 export interface Lookup {
