@@ -193,7 +193,7 @@ function* queryOverTcp(address: string, message: DnsQuery, withinMicros: Micros)
 
 /** A host's address: the host itself if it is an IP address, or else from /etc/hosts or DNS. */
 export function* addressOf(host: string, limit?: Micros, onlyIpv4 = false): NetworkRun<string | undefined> {
-  if (host === "localhost") return "127.0.0.1"
+  if (host === "localhost" || host === "0.0.0.0") return "127.0.0.1"
   if (parseAddress(host)?.family === 4) return host
   const known = inHosts(text(yield* readFile("/etc/hosts")), host)
   if (known !== undefined) return known
