@@ -67,14 +67,14 @@ async function withoutStandIns(checkout: string): Promise<Measurement> {
 export const calls: readonly Bench[] = [
   {
     id: "calls-shop",
-    title: "12 stand-ins with 16 calls and 5 visitors/s, simulated time",
+    title: "12 workloads with 16 calls and 5 visitors/s, simulated time",
     unit: "s/s",
     aim: { atLeast: 20 },
     run: () => ({ value: 1 / cpuPerSecond(shops(1), "front-0:8080", 5, 240) }),
   },
   {
     id: "calls-tenfold",
-    title: "CPU time per request with ten times as many stand-ins and calls, as a multiple",
+    title: "CPU time per request with ten times as many workloads and calls, as a multiple",
     unit: "×",
     aim: { atMost: 15 },
     run() {
