@@ -1,6 +1,8 @@
 import { createStore } from "zustand/vanilla"
 import type { RequestChoice } from "../../../worker/protocol/request-path.ts"
 import { diagramView, showView } from "../../view-state/diagram-view.ts"
+import { settings, showSheet } from "../../view-state/settings.ts"
+import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 
 interface ChoiceState {
@@ -25,7 +27,8 @@ diagramView.subscribe(({ view }, before) => {
 /** Opens the Requests view on a request. */
 export function showRequestPath(choice: RequestChoice, showsHops = requestChoice.getState().showsHops): void {
   requestChoice.setState({ choice, isListing: false, wantsFocus: true, showsHops })
-  showView("path")
+  // On a phone, or behind a maximized terminal, the view would open unseen. An embed may have no diagram.
+  if (showView("path") && !isEmbedded && settings.getState().maximized !== "diagram") showSheet("diagram")
 }
 
 export const useCanShowPaths = (): boolean => useWorld(({ requests }) => requests?.type === "available")
