@@ -125,8 +125,8 @@ const statesOf = (cluster: HeadlessCluster) =>
     names.map((name, i) => `${name}:${portOf(i)}`),
   ).map(({ served, lost }) => (served > 0 && lost > 0 ? "mixed" : served > 0 ? "served" : "lost"))
 
-test.each(Object.entries(faults))("exactly the workloads that need a broken call fail: %s @slow", (_, fault) => {
-  fc.assert(
+test.each(Object.entries(faults))("exactly the workloads that need a broken call fail: %s @slow", async (_, fault) => {
+  await fc.assert(
     fc.property(fc.noBias(anySystem), fc.nat(), (calls, choice) => {
       const cluster = empty.fork()
       applyObjects(
