@@ -90,7 +90,7 @@ it("the demo server starts late, crashes or hangs as configured, and probes dete
     /Liveness probe failed: Get "http:\/\/10\.244\.\d+\.\d+:8080\/": context deadline exceeded/,
   )
   expect(laptop.exec("kubectl logs typo")).toMatch(/^invalid value CAPACITY=many: /)
-  expect(laptop.exec("kubectl logs help")).toMatch(/^CALLS +upstream URLs to call/m)
+  expect(laptop.exec("kubectl logs help")).toMatch(/^CALLS +upstreams to call/m)
 })
 
 it("the demo server finishes in-flight requests on SIGTERM, unless its shutdown is abrupt @slow", () => {

@@ -22,7 +22,7 @@ const unknownPort = defineCause("not/upstream-port", {
   text: "The address in {{origin}} has port {{port}}, but Service {{service}} has only: {{ports}}.",
   names: { value: "port" },
 })
-const brokenUpstream = defineCause("not/upstream", {
+const brokenUpstream = defineCause("not/upstream-broken", {
   text: {
     default: "{{caller}} calls Service {{service}} (named in {{origin}}), which has a problem.",
     down: "{{caller}} calls Service {{service}} (named in {{origin}}), which has no ready endpoints.",
