@@ -57,8 +57,6 @@ export const traffic = {
     uncalled_other: "Nothing calls {{services}}, so their failures lose no requests.",
     more: "{{count}} more",
     add: "Add a call",
-    addHow: "Adapt this command to the workload that really makes the call.",
-    manual: "Manual",
   },
   outage: {
     lasts: "{{count}} failed since {{from}}",

@@ -11,7 +11,7 @@ export const views = {
   exportFailed: "The image could not be exported ({{error}}). Try the other format.",
   name: {
     cluster: "Cluster",
-    application: "Application",
+    application: "Map",
     pod: "Pod",
     machine: "Machine",
     "control-plane": "Control plane",
@@ -23,7 +23,7 @@ export const views = {
   },
   hint: {
     cluster: "What runs on which node",
-    application: "How Services, workloads and configuration refer to each other",
+    application: "What calls what, and where it breaks",
     pod: "The containers and volumes of the selected Pod",
     machine: "The services and static Pods of the selected machine, and their files",
     "control-plane": "etcd, leader election, scheduling and API requests",
@@ -37,7 +37,7 @@ export const views = {
     cluster:
       "One colour per workload and version. Arrows or letters link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
     application:
-      "Requests reach the Pods from the left. Their owners are on the right. A dashed red arrow is a broken reference.",
+      "A frame is a workload. Requests reach its Pods through a Service. Double-click a Pod to see its containers.",
     history: "Click to rewind, or drag to zoom. Click a mark to ask why it happened.",
     pod: "The containers of a Pod run on one node, share an IP address and can share volumes.",
     machine: "Most processes read their files only when they start. After a reboot, only the files are left.",
@@ -138,6 +138,8 @@ export const views = {
     noIp: "not assigned",
     noRequests: "none",
     copyName: "Copy name",
+    open: "Look inside",
+    close: "Collapse",
   },
   plain: {
     read: "read {{kind}}",
@@ -441,26 +443,7 @@ export const views = {
       hint: "Pods request {{requested}} of {{allocatable}} allocatable {{resource}}",
     },
   },
-  application: {
-    empty: "The visible namespaces have no workloads or Services yet.",
-    namespace: "Namespace {{namespace}}",
-    clusterScoped: "Cluster-scoped",
-    noPods: "No matching Pods",
-    sampled: "Only a few Pods of each workload are drawn. Objects not drawn: {{count}}.",
-    omitted: "Objects not drawn: {{count}}. Hide namespaces to see them.",
-  },
-  column: {
-    gateway: { name: "Gateways", hint: "accept outside traffic" },
-    route: { name: "Ingresses and routes", hint: "route by host and path" },
-    service: { name: "Services", hint: "select Pods by label" },
-    pod: { name: "Pods", hint: "run the containers" },
-    revision: { name: "ReplicaSets and Jobs", hint: "create the Pods" },
-    workload: { name: "Workloads", hint: "declare the desired state" },
-    attachment: { name: "Configuration", hint: "settings, claims, policies" },
-    binding: { name: "Bindings", hint: "grant roles to subjects" },
-    permissions: { name: "Roles", hint: "list what is allowed" },
-    volume: { name: "Storage", hint: "outlives the Pods" },
-  },
+  application: { empty: "The visible namespaces have no workloads or Services yet." },
   pod: {
     empty: "The visible namespaces have no Pods yet.",
     absent: "The Pod {{name}} will appear here when it is created.",

@@ -17,7 +17,8 @@ import { gateAt, upToEnd } from "./tracks.ts"
 
 const servicesMax = 40
 
-function gatesOf(
+/** The gates of a Pod's call, up to the one that would stop it. `service` is the one that it names, if that exists. */
+export function callGates(
   pod: Pod,
   { targets: [{ host, port }] }: ContainerCall,
   service: Service | undefined,
@@ -28,13 +29,22 @@ function gatesOf(
   if (!service)
     return [{ name: "name", state: "stopped", word: "NXDOMAIN", sentences: [], ...unknownName(host, pod, "", ctx) }]
   const name: Gate = { name: "name", state: "passed", sentences: [words("service-passed", { name: nameOf(service) })] }
+  return [name, ...connectionGates(pod, service, port, ctx)]
+}
+
+/** The same after the lookup of the name. */
+export function connectionGates(
+  pod: Pod,
+  service: Service,
+  port: number | undefined,
+  ctx: DiagnosisContext,
+): readonly Gate[] {
   // A headless Service rewrites no port.
   const isHeadless = service.spec?.clusterIP === "None"
   const backend = backendGates(service, isHeadless ? undefined : port, cardOf(topOwnerOf(pod, ctx)), ctx)
   const [blocked] = pathProblems(pod, service, port, ctx)
   const [closed] = closedPodPort(service, port, ctx)
   return upToEnd([
-    name,
     ...backend.filter((gate) => gate.name !== "port"),
     ...(blocked ? [gateAt(blocked.subject.startsWith("networkpolicies/") ? "policy" : "network", blocked)] : []),
     ...(closed ? [gateAt("port", closed)] : backend.filter((gate) => gate.name === "port" && !isHeadless)),
@@ -57,7 +67,7 @@ export function brokenCallTrack(subject: Subject, ctx: DiagnosisContext): Track 
         id: `${subject.key} ${label}`,
         subject: "request",
         label,
-        gates: gatesOf(pod, call, service, ctx),
+        gates: callGates(pod, call, service, ctx),
       }
       if (endOf(track)) return track
       if (!service || reached.has(serviceKey(service)) || reached.size >= servicesMax) continue

@@ -5,7 +5,7 @@ import type { WorkerResponse, EngineHandle } from "../../worker/protocol/protoco
 import type { Saved } from "../../worker/protocol/time.ts"
 import { openPage } from "../tools/actions/open-page.ts"
 import { setDirection } from "../stage/diagram/direction.ts"
-import { showView } from "../view-state/diagram-view.ts"
+import { showDefaultView, showView } from "../view-state/diagram-view.ts"
 import { applyDraft } from "../tools/editor/apply-draft.ts"
 import { draft, replaceDraft, setLimitExceeded } from "../tools/editor/draft.ts"
 import { checkLimits } from "../tools/editor/limits.ts"
@@ -48,7 +48,7 @@ export function openFromOptions(engine: EngineHandle, options: EmbedOptions, ses
     hasHung = false
     dropQueued()
     readerFiles.clear()
-    showView(options.view ?? "cluster")
+    if (!showView(options.view)) showDefaultView()
     setDirection("embed", options.diagram)
     void navigate({ type: "default" })
   }

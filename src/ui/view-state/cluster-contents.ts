@@ -3,29 +3,18 @@
 import type { DiagramView } from "../../teaching/lessons/contract.ts"
 
 /** What a cluster can have beyond what it starts with. */
-export const contentKinds = [
-  "actions",
-  "pods",
-  "services",
-  "requests",
-  "networkPolicies",
-  "namespaces",
-  "monitoring",
-  "hostWork",
-] as const
+export const contentKinds = ["actions", "pods", "services", "requests", "namespaces", "monitoring"] as const
 export type ContentKind = (typeof contentKinds)[number]
 
 type Tool = "events" | "objects" | "traffic" | "browser"
 
 const shownBy: Readonly<Record<ContentKind, readonly (DiagramView | Tool | "namespace-filter")[]>> = {
   actions: ["control-plane", "history", "sequence", "events", "objects"],
-  pods: ["application", "pod", "history", "events", "objects"],
+  pods: ["application", "history", "events", "objects"],
   services: ["application", "traffic", "browser"],
   requests: ["path", "traffic"],
-  networkPolicies: ["network"],
   namespaces: ["namespace-filter"],
   monitoring: ["metrics"],
-  hostWork: ["machine"],
 }
 
 export const hasContentFor = (contents: readonly ContentKind[], viewOrTool: string): boolean =>

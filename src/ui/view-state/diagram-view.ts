@@ -14,6 +14,8 @@ export interface ComparedMoments {
 
 interface ViewState {
   readonly view: DiagramView
+  /** Whether the user, an address or an author has chosen the view. Otherwise it follows the size of the system. */
+  readonly isChosen: boolean
   /** The views that were shown during this activity. */
   readonly visited: readonly DiagramView[]
   readonly minimap: boolean
@@ -37,6 +39,7 @@ interface ViewState {
 
 export const diagramView = createStore<ViewState>()(() => ({
   view: "cluster",
+  isChosen: false,
   visited: [],
   minimap: false,
   presenting: false,
@@ -58,9 +61,12 @@ export const offeredViews = diagramViews.filter((view) => !isLive || (view !== "
 /** Selects a view by its id. Returns false, and changes nothing, for any other value. */
 export function showView(id: unknown): boolean {
   const view = offeredViews.find((each) => each === id)
-  if (view) diagramView.setState(({ visited }) => ({ view, visited: [...new Set([...visited, view])] }))
+  if (view) diagramView.setState(({ visited }) => ({ view, isChosen: true, visited: [...new Set([...visited, view])] }))
   return view !== undefined
 }
+
+/** Shows a view, and leaves the choice open. */
+export const showDefaultView = (view: DiagramView = "cluster"): void => diagramView.setState({ view, isChosen: false })
 
 export const forgetVisitedViews = (): void => diagramView.setState({ visited: [] })
 

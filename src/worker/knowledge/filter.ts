@@ -13,7 +13,7 @@ import { SeenFeed } from "./seen-feed.ts"
 import { optionalAddonNames } from "../../core/base/addons.ts"
 
 /** The parts of the diagram that are computed from API objects alone, and those that Prometheus would show. */
-const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "visits", "pod", "history", "metrics"]
+const apiParts: DiagramRequest["parts"] = ["desiredPods", "graph", "visits", "map", "pod", "history", "metrics"]
 
 interface FilterOptions {
   readonly policy: RunPolicy
@@ -54,7 +54,13 @@ export class KnowledgeFilter {
   /** The part of a request that may be computed from the real cluster. */
   diagramRequest(requested: DiagramRequest, { level, can }: RunPolicy): DiagramRequest {
     const parts = requested.parts.filter((part) => part !== "history" || can.seeHistory)
-    const request = { ...requested, parts, withoutCauses: !can.seeCauses, withoutJourneys: !can.seeRequestPaths }
+    const request = {
+      ...requested,
+      parts,
+      withoutCauses: !can.seeCauses,
+      withoutGates: !can.seeGates,
+      withoutJourneys: !can.seeRequestPaths,
+    }
     if (level === "Everything") return request
     // An engineer on call has dashboards. At this level the page cannot tell that add-ons are installed, to hide them.
     if (level === "Commands")

@@ -8,6 +8,4 @@ export type CallNote =
       readonly services: readonly string[]
       /** How many others there are. */
       readonly more: number
-      /** An example of a command that adds a call to one of them. Absent if no other workload runs a stand-in. */
-      readonly command?: string
     }

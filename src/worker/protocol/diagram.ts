@@ -6,6 +6,7 @@ import type { Look } from "../../world/cluster/pod-look.ts"
 import type { HistoryFacts, HistoryRange } from "./history.ts"
 import type { Seen } from "./knowledge.ts"
 import type { MachineDetail } from "./machine.ts"
+import type { CallRate, SystemMap } from "./map.ts"
 import type { MarkRequest, NodeMarks, PodMarks } from "./marks.ts"
 import type { IncidentAlert, IncidentRecord, MetricsFacts, MetricsRequest } from "./metrics.ts"
 import type { NetworkFacts } from "./network.ts"
@@ -15,7 +16,7 @@ export type { Look }
 
 /** What the visible view needs. The engine computes nothing else. */
 export interface DiagramRequest {
-  readonly parts: readonly Exclude<keyof DiagramData, "error" | "tallies" | "losses">[]
+  readonly parts: readonly Exclude<keyof DiagramData, "error" | "tallies" | "losses" | "callRates">[]
   readonly hiddenNamespaces: readonly string[]
   /** "NAMESPACE/NAME": the graph leaves out the objects of that name, and what they own. */
   readonly hiddenNames?: readonly string[] | undefined
@@ -27,10 +28,14 @@ export interface DiagramRequest {
   readonly withImages?: boolean | undefined
   /** Whether objects have only their status, and no `problem`. The worker sets it from its policy. */
   readonly withoutCauses?: boolean | undefined
+  /** Whether the map leaves out addresses, and the gates at which calls stop. The worker sets it from its policy. */
+  readonly withoutGates?: boolean | undefined
   readonly marks?: MarkRequest | undefined
   /** Whether it is hidden where single requests go. The worker sets it from its policy. */
   readonly withoutJourneys?: boolean | undefined
   readonly selection?: string | undefined
+  /** The Pod or the machine whose card is open. It takes the place of the selection for `pod` and `machines`. */
+  readonly opened?: string | undefined
   /** What the Machine view draws, as in the direction `machines`. */
   readonly machines?: readonly string[] | undefined
   /** The input whose messages the Sequence view shows; by default the latest change. */
@@ -46,7 +51,7 @@ export interface DiagramRequest {
 /** The parts that each view draws. */
 export const partsOf: Readonly<Record<DiagramView, DiagramRequest["parts"]>> = {
   cluster: ["graph", "etcd", "visits"],
-  application: ["graph", "visits"],
+  application: ["graph", "visits", "map"],
   pod: ["graph", "pod"],
   machine: ["machines"],
   "control-plane": ["etcd", "controlPlane"],
@@ -69,6 +74,9 @@ export interface DiagramData {
   readonly tallies?: Readonly<Record<string, Tally>>
   /** One request for each stop at which some were lost in the last seconds. */
   readonly losses?: readonly Loss[]
+  readonly map?: SystemMap
+  /** It comes with `map`, by the ID of the arrow. */
+  readonly callRates?: Readonly<Record<string, CallRate>>
   readonly etcd?: EtcdView
   readonly controlPlane?: ControlPlaneView
   readonly pod?: PodDetail | null

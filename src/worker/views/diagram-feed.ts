@@ -7,7 +7,7 @@ import { tablesIn } from "../../world/cluster/service-rules.ts"
 import type { EventFeed } from "../history/event-feed.ts"
 import type { History } from "../history/history.ts"
 import { removedWorkers } from "../observers/host-view.ts"
-import type { DiagramData, DiagramRequest } from "../protocol/diagram.ts"
+import type { DiagramData, DiagramRequest, ObjectGraph } from "../protocol/diagram.ts"
 import { failedDownloadIn } from "../protocol/downloads.ts"
 import type { HistoryFacts } from "../protocol/history.ts"
 import type { Frame } from "../protocol/protocol.ts"
@@ -22,6 +22,8 @@ import { HistoryFeed } from "./history/history-feed.ts"
 import { viewDockerContainers, viewImages } from "./images.ts"
 import { portReader } from "./listening-ports.ts"
 import { viewMachines } from "./machine/machine-view.on-demand.ts"
+import type { MapFeed } from "./map/map-feed.ts"
+import { createMapFeed } from "./map/map-feed.on-demand.ts"
 import { MarkFeed } from "./marks/mark-feed.ts"
 import { MetricsFeed } from "./metrics/metrics-feed.ts"
 import { viewPodStrain } from "./metrics/metrics-view.on-demand.ts"
@@ -31,7 +33,7 @@ import { OtherBranch } from "./other-branch.ts"
 import { viewPodActivity, type PodActivity } from "./pod-activity.ts"
 import { viewPodDetail } from "./pod-detail.ts"
 import { SequenceTracer } from "./sequence-view.ts"
-import { VisitFeed, type VisitOptions } from "./visits/visit-feed.ts"
+import { noTraffic, VisitFeed, type Traffic, type VisitOptions } from "./visits/visit-feed.ts"
 
 /** While time runs, the views are recomputed at most this often, and less often in a large cluster. */
 const intervalMillis = 90
@@ -62,6 +64,9 @@ export class DiagramFeed {
     ["firingAlerts", "[]"],
   ])
   #metrics = new MetricsFeed()
+  /** It lasts until a seek replaces the kernel, or another view is shown. */
+  #map: { readonly kernel: Kernel; readonly feed: MapFeed } | undefined
+  #graph: ObjectGraph | undefined
   #showsMachines = true
   #tables: ReturnType<typeof tablesIn> = new Map()
   #strain: { readonly period: number; readonly byPod: Strain } = { period: -1, byPod: {} }
@@ -105,16 +110,19 @@ export class DiagramFeed {
     let otherBranch: Frame["otherBranch"]
     let journeys: Frame["journeys"]
     try {
-      const { journeys: requests, ...visits } = this.#takeVisits(request, speed)
+      const { journeys: requests, traffic, ...visits } = this.#takeVisits(request, speed)
       journeys = requests
+      const computed = await this.#compute(request, objectsChanged)
+      this.#graph = computed.graph ?? this.#graph
       data = {
         ...visits,
-        ...this.#marks.add(await this.#compute(request, objectsChanged), {
+        ...this.#marks.add(computed, {
           kernel: this.#history.local.kernel,
           objects: this.#objects,
           request,
           showsMachines: this.#showsMachines,
         }),
+        ...this.#takeMap(request, traffic, speed, wallMillis),
         ...(request.parts.includes("history") && { history: await this.#viewHistory(request) }),
         ...this.#takeMetrics(request, wallMillis, isRunning),
         error: null,
@@ -148,10 +156,19 @@ export class DiagramFeed {
     this.#sequence.close()
     this.#other.close()
     this.#visits.close()
+    this.#map = undefined
   }
 
   async #compute(
-    { parts, hiddenNamespaces, selection, action, machines: chosenMachines, ...graphOptions }: DiagramRequest,
+    {
+      parts,
+      hiddenNamespaces,
+      selection,
+      opened = selection,
+      action,
+      machines: chosenMachines,
+      ...graphOptions
+    }: DiagramRequest,
     objectsChanged: boolean,
   ): Promise<DiagramData> {
     const history = this.#history
@@ -176,7 +193,7 @@ export class DiagramFeed {
     const ports = this.#showsMachines ? portReader(kernel) : undefined
     const pod =
       parts.includes("pod") && (this.#hasNewProbeResults(cluster) || changed)
-        ? viewPodDetail(this.#objects, cluster, selection, hiddenNamespaces, degradations, { ...graphOptions, ports })
+        ? viewPodDetail(this.#objects, cluster, opened, hiddenNamespaces, degradations, { ...graphOptions, ports })
         : undefined
     if (pod) this.#shownPod = pod.object.key
     return {
@@ -199,7 +216,7 @@ export class DiagramFeed {
         }),
       ...(pod !== undefined && { pod }),
       ...(parts.includes("machines") && {
-        machines: viewMachines(kernel, { ...graphOptions, selection, machines: chosenMachines }),
+        machines: viewMachines(kernel, { ...graphOptions, selection: opened, machines: chosenMachines }),
       }),
       ...(parts.includes("etcd") && { etcd: viewEtcd(kernel) }),
       ...(parts.includes("controlPlane") && { controlPlane: viewControlPlane(kernel, selection) }),
@@ -212,13 +229,30 @@ export class DiagramFeed {
   #takeVisits(
     { parts, only, withoutJourneys, withoutCauses }: DiagramRequest,
     speed: number,
-  ): DiagramData & Pick<Frame, "journeys"> {
+  ): DiagramData & Pick<Frame, "journeys"> & { readonly traffic: Traffic } {
     if (!parts.includes("visits")) {
       this.#visits.close()
-      return {}
+      return { traffic: noTraffic }
     }
     const shows: VisitOptions["shows"] = only ? "outcomes" : withoutJourneys ? "ways" : "journeys"
     return this.#visits.take(this.#history.local.kernel, this.#objects, { shows, withCauses: !withoutCauses, speed })
+  }
+
+  #takeMap(request: DiagramRequest, traffic: Traffic, speed: number, wallMillis: number): DiagramData {
+    const { kernel } = this.#history.local
+    if (this.#map?.kernel !== kernel || !request.parts.includes("map")) this.#map = undefined
+    if (!request.parts.includes("map") || !this.#graph) return {}
+    this.#map ??= { kernel, feed: createMapFeed() }
+    const cluster = this.#showsMachines ? cardSnapshot(kernel) : apiSnapshot(kernel)
+    return this.#map.feed.take({
+      ...request,
+      objects: this.#objects,
+      cluster,
+      graph: this.#graph,
+      traffic,
+      speed,
+      wallMillis,
+    })
   }
 
   /** Prometheus is asked once in each `period`. */

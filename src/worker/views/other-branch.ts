@@ -7,9 +7,10 @@ import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
 import { deliveryFacts } from "./graph/delivery.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { createMapFeed } from "./map/map-feed.on-demand.ts"
 import { MarkFeed } from "./marks/mark-feed.ts"
 import { ObjectTracker } from "./object-changes.ts"
-import { VisitFeed } from "./visits/visit-feed.ts"
+import { noTraffic, VisitFeed } from "./visits/visit-feed.ts"
 
 const eventsPerTurn = 500
 
@@ -41,7 +42,7 @@ export class OtherBranch {
       this.#copy = { branch, engine: await history.scratch(branch, now, turn), objects, revision: 0, shown: "" }
     }
     const copy = this.#copy
-    const shown = JSON.stringify([now, hiddenNamespaces, request.marks])
+    const shown = JSON.stringify([now, hiddenNamespaces, request.marks, request.parts])
     if (copy.shown === shown) return undefined
     copy.shown = shown
     const { engine, objects } = copy
@@ -54,6 +55,10 @@ export class OtherBranch {
       copy.revision = stored.revision
     }
     const { visits, tallies } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
+    const cluster = cardSnapshot(kernel)
+    const graph = viewGraph(objects, hiddenNamespaces, {}, { cluster, delivery: deliveryFacts(kernel) })
+    const still = { traffic: noTraffic, speed: 0, wallMillis: 0 }
+    const map = request.parts.includes("map") && createMapFeed().take({ ...request, ...still, objects, cluster, graph })
     return {
       branch,
       now,
@@ -62,12 +67,8 @@ export class OtherBranch {
       traffic: (await engine.takeUpdates([])).traffic,
       diagram: new MarkFeed().add(
         {
-          graph: viewGraph(
-            objects,
-            hiddenNamespaces,
-            {},
-            { cluster: cardSnapshot(kernel), delivery: deliveryFacts(kernel) },
-          ),
+          graph,
+          ...map,
           etcd: viewEtcd(kernel),
           visits,
           tallies,

@@ -81,10 +81,10 @@ function callOf({ address, named, port, protocol }: Placed, kind: CallKind): Cal
 /** A protocol or a path in ORRERY_CALLS replaces the assumed one. */
 function statedCall(
   placed: Placed,
-  { address: { protocol = placed.protocol, path } = { host: "" }, kind }: StatedCall,
+  { name, address: { protocol = placed.protocol, path } = { host: "" }, kind }: StatedCall,
 ): Call {
   const address = { ...placed.address, ...(path !== undefined && { path }) }
-  return { ...callOf({ ...placed, address, protocol }, kind), isStated: true }
+  return { ...callOf({ ...placed, address, protocol }, kind), statedAs: name }
 }
 
 function assumedCall(placed: Placed, context: Context): Call | [] {
@@ -173,7 +173,7 @@ function merged(calls: readonly Call[]): readonly Call[] {
   const repeats = (call: Call, other: Call): boolean => {
     if (other === call || hostOf(other) !== hostOf(call) || (call.kind === "start") !== (other.kind === "start"))
       return false
-    if (call.isStated !== other.isStated && other.targets[0].port === call.targets[0].port) return !call.isStated
+    if (!call.statedAs !== !other.statedAs && other.targets[0].port === call.targets[0].port) return !call.statedAs
     if (hasPort(call) !== hasPort(other)) return hasPort(other)
     const advantage =
       strength.indexOf(other.kind) - strength.indexOf(call.kind) || joined.indexOf(call) - joined.indexOf(other)

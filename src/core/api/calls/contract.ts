@@ -91,8 +91,8 @@ export interface Call {
   readonly service?: ServiceName
   /** The address of the first target. */
   readonly address: Address
-  /** Set if ORRERY_CALLS gives its kind. */
-  readonly isStated?: true
+  /** The entry of ORRERY_CALLS that gives its kind, if any, without that kind. */
+  readonly statedAs?: string
   /** Set if it counts as a call in the cluster only because its setting had such an address before. */
   readonly isChanged?: true
 }

@@ -7,6 +7,7 @@ import { serviceNamedBy } from "../../../core/api/calls/service-names.ts"
 import { namesHost } from "../../../core/api/calls/setting-names.ts"
 import { runsStandIn } from "../../../core/api/images/stand-in.ts"
 import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { standIn } from "../../../machine/containers/images/index.ts"
 import { fieldOf, type Field } from "../evidence.ts"
@@ -35,7 +36,7 @@ const directoryOfServices = derived(directoryOf)
 /** A cluster before profile 7 keeps no directory, so only its present Services are known. */
 const directoryAt = (ctx: ClusterSnapshot): Directory => ctx.directory ?? directoryOfServices(ctx.list("services"))
 
-function isStandIn({ status }: Pod, { name, image = "" }: Container): boolean {
+export function isStandIn({ status }: Pod, { name, image = "" }: Container): boolean {
   const own = [...(status.initContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
     (each) => each.name === name,
   )
@@ -55,7 +56,7 @@ export function callsOfPod(pod: Pod, ctx: ClusterSnapshot): readonly ContainerCa
 }
 
 /** Whether the Pod fails if this call does. A simulated program assumes nothing, so it also fails on a name that is like no other. */
-function isDependency({ kind, address, isByStandIn }: ContainerCall): boolean {
+export function isDependency({ kind, address, isByStandIn }: ContainerCall): boolean {
   if (isByStandIn) return kind === "needed" || kind === "start"
   if (address.origin.type === "file") return kind === "needed" || address.setting.endsWith("proxy_pass")
   return kind !== "outside" || address.protocol !== undefined || namesHost(address.setting)
@@ -74,21 +75,26 @@ export function upstreamsOf(pod: Pod, ctx: ClusterSnapshot): readonly Upstream[]
     })
 }
 
-/** Where a Pod's configuration has this host, if it does. */
-export function placeOfHost(
-  host: string,
-  pod: Pod,
-  ctx: DiagnosisContext,
-): { readonly origin: string; readonly field: Field } | undefined {
-  const call = callsOfPod(pod, ctx).find(({ targets }) => targets.some((target) => target.host === host))
-  if (!call) return undefined
+interface Place {
+  readonly origin: string
+  readonly field: Field
+}
+
+/** Where a Pod's configuration has a call's address. `owner` is the Pod, or what creates it. */
+export function placeOfCall(call: ContainerCall, pod: Pod, ctx: DiagnosisContext, owner: JsonObject = pod): Place {
   const { origin } = call.address
   const source = origin.source && ctx.object(origin.source.key)
   const list = pod.spec.containers.some(({ name }) => name === call.container) ? "containers" : "initContainers"
   const field = source
     ? fieldOf(source, origin.field)
-    : specField(pod, `${list}[${call.container}].${origin.field}`, ctx)
+    : specField(owner, `${list}[${call.container}].${origin.field}`, ctx)
   return { origin: originText(origin, call.container), field }
+}
+
+/** Where a Pod's configuration has this host, if it does. */
+export function placeOfHost(host: string, pod: Pod, ctx: DiagnosisContext): Place | undefined {
+  const call = callsOfPod(pod, ctx).find(({ targets }) => targets.some((target) => target.host === host))
+  return call && placeOfCall(call, pod, ctx)
 }
 
 /** Undefined for a name that may be outside the cluster, or that is not resolved through the records of Services. */

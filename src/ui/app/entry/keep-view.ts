@@ -10,10 +10,11 @@ const storageKey = "view"
 export function keepViewThroughReloads(): void {
   const stored = tabStorage.getJson(storageKey)
   // A lesson's step or the address may have chosen a view.
-  const isChosen = currentScreen().type === "lesson" || diagramView.getState().view !== "cluster"
+  const isChosen = currentScreen().type === "lesson" || diagramView.getState().isChosen
   if (!isChosen && isObject(stored) && stored["cluster"] === currentCluster.getState().id) showView(stored["view"])
   addEventListener("pagehide", () => {
-    const left = { cluster: currentCluster.getState().id, view: diagramView.getState().view }
+    const { view, isChosen: isKept } = diagramView.getState()
+    const left = { cluster: currentCluster.getState().id, view: isKept ? view : undefined }
     tabStorage.setItem(storageKey, JSON.stringify(left))
   })
 }

@@ -5,7 +5,8 @@ import { isPractice } from "../../learning/scenario/is-practice.ts"
 import { world } from "../../cluster/engine/world.ts"
 import { currentScreen, navigation } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
-import { forgetVisitedViews, showView } from "../../view-state/diagram-view.ts"
+import { forgetVisitedViews, showDefaultView } from "../../view-state/diagram-view.ts"
+import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
 
 function currentArrangement(): Arrangement {
   const screen = currentScreen()
@@ -29,8 +30,9 @@ export function arrangePanesByActivity(): void {
       const onStage = openTabs(before).filter((tab) => tab === "browser" || paneOf(tab) === "drawer")
       return arrangePanes(arrangement, onStage)
     }
-    if (isGuided(before) && lesson === undefined) showView("cluster")
+    if (isGuided(before) && lesson === undefined) showDefaultView()
     forgetVisitedViews()
+    forgetOpenedCards()
     arrangePanes(arrangement)
     resetInspection()
   }

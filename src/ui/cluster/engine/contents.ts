@@ -2,7 +2,6 @@
 import { contentKinds, type ContentKind } from "../../view-state/cluster-contents.ts"
 import { setClusterContents, settings } from "../../view-state/settings.ts"
 import { isSystemNamespace } from "./addon-namespaces.ts"
-import { terminalTabs } from "./terminal-tabs.ts"
 import { world, type World } from "./world.ts"
 import { equalJson } from "../../../core/base/json.ts"
 import { isLive } from "../../platform/is-live.ts"
@@ -23,10 +22,8 @@ const has: Readonly<Record<ContentKind, (state: World) => boolean>> = {
   services: (state) => objectsOf(state, "services").some(isOwn),
   requests: ({ traffic, requests }) =>
     traffic.size > 0 || (requests?.type === "available" && requests.latest !== undefined),
-  networkPolicies: (state) => objectsOf(state, "networkpolicies").some(isOwn),
   namespaces: (state) => objectsOf(state, "namespaces").some(({ name }) => !builtInNamespaces.includes(name)),
   monitoring: (state) => objectsOf(state, "namespaces").some(({ name }) => name === "monitoring"),
-  hostWork: () => terminalTabs.getState().tabs.some(({ type }) => type === "node"),
 }
 
 let notedCluster: World["booted"]

@@ -23,6 +23,7 @@ import { isSubject, useDirection, useDirectionSource } from "./direction.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { awaitedIncident } from "../../navigation/screen.ts"
 import { CallNote } from "./visits/call-note.tsx"
+import { useMapForLargeSystems } from "./use-default-view.ts"
 import { useShowsStrip } from "./history/use-strip.ts"
 
 const loading = { placeholder: "views>loading" } as const
@@ -33,7 +34,7 @@ const SideBySide = lazyComponent(async () => (await import("./side-by-side.tsx")
 
 const views: Readonly<Record<DiagramView, ComponentType>> = {
   cluster: ClusterView,
-  application: lazyComponent(async () => (await import("./application/application-view.tsx")).ApplicationView, loading),
+  application: lazyComponent(async () => (await import("./map/map-view.tsx")).MapView, loading),
   pod: lazyComponent(async () => (await import("./pod/pod-view.tsx")).PodView, loading),
   machine: lazyComponent(async () => (await import("./machine/machine-view.tsx")).MachineView, loading),
   "control-plane": lazyComponent(
@@ -65,6 +66,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   useEffect(trackPlacement, [])
   useEffect(trackCaptions, [])
   useFirstHeartbeatMark()
+  useMapForLargeSystems()
   const view = useDiagramView((state) => state.view)
   // The sandbox says what an action caused, and leaves other messages to the views that are about them.
   const isSandbox = useScreen(({ type }) => type === "sandbox") && !isEmbedded
@@ -110,7 +112,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
       {hasToolbar && <Toolbar canPair={canPair} />}
       <p className="sr-only">{t("diagram>hint")}</p>
       {view === "cluster" && <OrphanedNodes />}
-      {(countingViews.includes(view) || showsStrip) && <CallNote withOffer />}
+      {(countingViews.includes(view) || showsStrip) && <CallNote withOffer isOnMap={view === "application"} />}
       <div className="flex min-h-0 flex-1 flex-col @min-[760px]/diagram:flex-row">
         <div
           id="diagram-view"

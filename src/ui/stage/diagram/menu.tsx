@@ -1,5 +1,5 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
-import { ChevronRight, Copy, Cpu, Wrench } from "lucide-react"
+import { ChevronRight, Copy, Cpu, Maximize2, Minimize2, Wrench } from "lucide-react"
 import { createPortal } from "react-dom"
 import { unreachable } from "../../../core/base/assert.ts"
 import type { HostView, ProcessView } from "../../../worker/protocol/protocol.ts"
@@ -13,7 +13,39 @@ import { useText } from "../../widgets/text.ts"
 import { Submenu, SubmenuContent, useFocusFirstItem } from "../../widgets/menu.tsx"
 import { StatusShape } from "../../widgets/shape.tsx"
 import { focus, cardElement, useFocus, closeMenu } from "../../view-state/diagram-focus.ts"
+import type { Text } from "../../../messages/format.ts"
+import { diagramView, showView } from "../../view-state/diagram-view.ts"
+import { isPodKey, setCardOpen } from "../../view-state/opened-cards.ts"
+import { setSelection } from "../../view-state/settings.ts"
+import type { Action } from "../../widgets/action.ts"
+import { lazyComponent } from "../../widgets/lazy.tsx"
+import { inspectableRoles } from "../../../worker/protocol/machine.ts"
 import { processCondition, processLook } from "./process-status.ts"
+
+const CallMenu = lazyComponent(async () => (await import("./map/call-menu.tsx")).CallMenu, { silent: true })
+
+/** Opens a card in place, or closes it. A Pod or a machine that this view cannot open gets the whole pane. */
+function openingActions(t: Text, id: string, ownView?: "pod" | "machine"): readonly Action[] {
+  const disclosure = cardElement(id)?.dataset["disclosure"]
+  if (disclosure === "open")
+    return [
+      {
+        id: "close-card",
+        icon: Minimize2,
+        name: t("views>card>close"),
+        press: "Escape",
+        run: () => setCardOpen(id, false),
+      },
+    ]
+  if (!disclosure && (!ownView || diagramView.getState().view === ownView)) return []
+  const run = (): void => {
+    if (disclosure) return setCardOpen(id, true)
+    setSelection(id)
+    showView(diagramView.getState().view)
+    showView(ownView)
+  }
+  return [{ id: "open-card", icon: Maximize2, name: t("views>card>open"), run }]
+}
 
 /** The diagram's menu: the actions for a machine, a process or an object in its present state. */
 export function Menu() {
@@ -87,7 +119,12 @@ function HostItems({ name }: { readonly name: string }) {
   return (
     <>
       <Heading>{name}</Heading>
-      <MenuItems actions={commonActionsOfHost(t, host)} />
+      <MenuItems
+        actions={[
+          ...commonActionsOfHost(t, host),
+          ...(inspectableRoles.includes(host.role) ? openingActions(t, name, "machine") : []),
+        ]}
+      />
       {processes.length + upkeep.length > 0 && <Line />}
       {processes.length > 0 && (
         <Submenu id="machine-processes" icon={Cpu} name={t("topology>processes")}>
@@ -151,8 +188,12 @@ function ObjectItems({ id }: { readonly id: string }) {
       <Heading>{view.name}</Heading>
       <MenuItems actions={actionsOfObject(t, view)} />
       <Line />
+      {diagramView.getState().view === "application" && <CallMenu workload={id} />}
       <MenuItems
-        actions={[{ id: "copy-name", icon: Copy, name: t("views>card>copyName"), run: () => void tryCopy(view.name) }]}
+        actions={[
+          ...openingActions(t, id, isPodKey(id) ? "pod" : undefined),
+          { id: "copy-name", icon: Copy, name: t("views>card>copyName"), run: () => void tryCopy(view.name) },
+        ]}
       />
     </>
   )

@@ -9,6 +9,7 @@ import { connectionPartsOf, useDirection, useDisplay } from "./direction.ts"
 import { useHistoryRange } from "./history/use-history-range.ts"
 import { markRequestOf } from "./mark-request.ts"
 import { usePlacement } from "./placement.ts"
+import { isPodKey, useOpenedCards } from "../../view-state/opened-cards.ts"
 import { useDiagramView } from "../../view-state/diagram-view.ts"
 import type { DiagramView } from "../../../teaching/lessons/contract.ts"
 import type { MetricsRequest } from "../../../worker/protocol/metrics.ts"
@@ -60,12 +61,21 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
   const marks = useMemo(() => markRequestOf({ parts, facts }), [parts, facts])
   const withNetwork = useDirection(({ display }) => connectionPartsOf(display).length > 0) && view === "cluster"
   const machines = useDirection(useShallow(({ display }) => display.machines))
+  // The map opens Pods, and the Cluster view opens machines.
+  const opened = useOpenedCards(({ inside }) =>
+    view === (inside && isPodKey(inside) ? "application" : "cluster") ? inside : undefined,
+  )
   const historyRange = useHistoryRange()
   const metrics = useMetricsRequest()
   useEffect(
     () =>
       requestDiagram({
-        parts: [...partsOf[view], ...(withNetwork ? partsOf.network : []), ...(showsStrip ? partsOf.history : [])],
+        parts: [
+          ...partsOf[view],
+          ...(opened ? partsOf[isPodKey(opened) ? "pod" : "machine"] : []),
+          ...(withNetwork ? partsOf.network : []),
+          ...(showsStrip ? partsOf.history : []),
+        ],
         historyRange,
         hiddenNamespaces,
         hiddenNames,
@@ -74,7 +84,8 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
         withImages,
         marks,
         selection,
-        machines,
+        opened,
+        machines: opened ? [] : machines,
         action,
         otherBranch,
         metrics,
@@ -91,6 +102,7 @@ export function useDiagramRequest(view: DiagramView, otherBranch: number | undef
       withImages,
       marks,
       selection,
+      opened,
       machines,
       action,
       otherBranch,

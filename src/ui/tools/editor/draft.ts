@@ -185,6 +185,13 @@ export function replaceMatchingText(expected: string, text: string): void {
   dismissApplied()
 }
 
+/** Changes the text of every tab, as after a command whose effect the manifests should keep. */
+export function changeOpenTexts(change: (text: string) => string): void {
+  const { scratch, tabs } = draft.getState()
+  draft.setState({ scratch: change(scratch), tabs: tabs.map((tab) => ({ ...tab, text: change(tab.text) })) })
+  showBuffer(draft.getState().path)
+}
+
 /** Shows a text in the scratch tab, whose previous text can be restored. */
 export function replaceDraft(text: string): void {
   draft.getState().task?.interrupt()

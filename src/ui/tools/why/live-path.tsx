@@ -9,7 +9,8 @@ export function LivePath({ path }: { readonly path: Path }): ReactNode {
   return <PathFigure path={path} renderField={(field) => <FieldLink key={JSON.stringify(field)} field={field} />} />
 }
 
-function FieldLink({ field }: { readonly field: Field }): ReactNode {
+/** A link to the line that has a field. */
+export function FieldLink({ field }: { readonly field: Field }): ReactNode {
   const [place, setPlace] = useState<FieldPlace>()
   useEffect(() => {
     let isCurrent = true

@@ -5,6 +5,7 @@ import type { ActorId, Body } from "../../../core/sim/types.ts"
 import type { Departure } from "../../../machine/net/packet-tap.ts"
 import type { Journey } from "../../protocol/visits.ts"
 import type { ConnectionTrace } from "./connection-trace.ts"
+import { isTlsHello } from "./payloads.ts"
 import { networkOn } from "../../../world/cluster/service-rules.ts"
 
 export type Sender =
@@ -33,11 +34,23 @@ interface Entry extends Omit<FollowedRequest, "trace" | "outcome" | "endedAt"> {
   concludedAt?: Micros
 }
 
-/** The requests of one sender that are followed in a second of the viewer's time. All Pods count as one sender. */
+/** The calls of one Pod to one address, or to a name that did not resolve, since the last frame. */
+export interface CallCount {
+  readonly source: string
+  readonly to?: { readonly address: string; readonly port: number }
+  readonly name?: string | undefined
+  count: number
+}
+
+/**
+ * The requests of one sender that are followed in a second of the viewer's time. All Pods share that number, in equal
+ * parts for each Pod and address. Otherwise the first calls of each request would take every turn.
+ */
 const perSecondMax = 12
 /** So many may follow each other at once, as random arrivals do. */
 const burstMax = 4
 const entriesMax = 160
+const silentSpan = seconds(2)
 /** After this long without a reader, as in a hidden tab, no more requests are followed. */
 const unreadSpanMax = seconds(10)
 /** How long a request is followed. Both are longer than the timeouts of the users, the browser and a connection. */
@@ -53,6 +66,10 @@ const tagOf = ({ payload }: Departure): string => (payload as { readonly tag?: s
 const isRequest = ({ flow, payload }: Departure): boolean =>
   flow !== 0 && ["container/get", "container/request"].includes((payload as Partial<Body> | undefined)?.type ?? "")
 
+/** Whether it only opens a connection, which is all that a stand-in asks of a database. */
+const isConnection = ({ flow, payload }: Departure): boolean =>
+  flow !== 0 && (payload as Partial<Body> | undefined)?.type === "container/connect" && !isTlsHello(payload)
+
 /**
  * Follows requests from their start to their outcome, for the diagram. `PacketCapture` offers it each request, and it
  * takes as many as a viewer can see at the current speed. The reader calls `take` for each frame.
@@ -64,6 +81,9 @@ export class JourneyLog {
   readonly #open = new Map<string, Entry>()
   /** When each sender has its next turn. */
   readonly #turns = new Map<string, number>()
+  /** When each Pod and address has its next turn. Those that have long been silent are dropped. */
+  readonly #callTurns = new Map<string, number>()
+  #counts = new Map<string, CallCount>()
   #ended: Entry[] = []
   #nextId = 1
   #takenAt = Infinity
@@ -78,10 +98,10 @@ export class JourneyLog {
     departure: Departure,
     traceOf: () => ConnectionTrace,
   ): ConnectionTrace | undefined {
-    if (!isRequest(departure)) return undefined
+    if (!isRequest(departure) && !isConnection(departure)) return undefined
     const key = `${actor.id} ${tagOf(departure)}`
     const sender = this.#senderOf(host, actor, departure)
-    if (!sender) return undefined
+    if (!sender || (sender.type !== "pod" && !isRequest(departure))) return undefined
     const known = this.#open.get(key)
     // Users repeat a request whose kept connection was reset. Other clients reuse a tag for their next request.
     if (known && sender.type === "users") return (known.trace = traceOf())
@@ -89,7 +109,7 @@ export class JourneyLog {
     // A new page load abandons the one before it.
     if (sender.type === "browser")
       for (const [other, entry] of this.#open) if (entry.sender.type === "browser") this.#end(other, entry)
-    if (!this.#takesTurn(now, sender)) return undefined
+    if (!this.#takesTurn(now, sender, { to: departure.to })) return undefined
     const trace = traceOf()
     this.#open.set(key, { id: this.#nextId++, sender, sentAt: now, trace })
     return trace
@@ -107,7 +127,7 @@ export class JourneyLog {
 
   /** A request has failed at its DNS lookup. */
   addUnsent(now: Micros, sender: Sender, name?: string): void {
-    if (!this.#takesTurn(now, sender)) return
+    if (!this.#takesTurn(now, sender, { name })) return
     this.#addEnded({ id: this.#nextId++, sender, sentAt: now, trace: undefined, name, verdict: "lost" })
   }
 
@@ -120,6 +140,7 @@ export class JourneyLog {
   /** The requests that have ended since the last call, and those that are waiting somewhere, oldest first. */
   take(now: Micros): readonly FollowedRequest[] {
     this.#takenAt = now
+    for (const [call, turn] of this.#callTurns) if (now - turn > silentSpan * this.speed) this.#callTurns.delete(call)
     const waiting: FollowedRequest[] = []
     for (const [key, entry] of this.#open) {
       // The users' client has its own rules, and always concludes.
@@ -136,6 +157,13 @@ export class JourneyLog {
     }))
     this.#ended = []
     return [...ended, ...waiting].toSorted((a, b) => a.id - b.id)
+  }
+
+  /** Every call between Pods since the last time, whether or not it was followed. */
+  takeCounts(): readonly CallCount[] {
+    const counts = [...this.#counts.values()]
+    this.#counts = new Map()
+    return counts
   }
 
   #end(key: string, entry: Entry): void {
@@ -162,15 +190,27 @@ export class JourneyLog {
     return isCall ? { type: "pod", address: departure.source } : undefined
   }
 
-  #takesTurn(now: Micros, sender: Sender): boolean {
+  #takesTurn(now: Micros, sender: Sender, destination: Pick<CallCount, "to" | "name">): boolean {
     // The learner's own commands are counted from here, so none is left out.
     if (sender.type === "terminal") return true
-    if (this.#open.size >= entriesMax || now - this.#takenAt > unreadSpanMax * this.speed) return false
-    const name = sender.type === "users" ? `users ${sender.flow}` : sender.type
+    if (now - this.#takenAt > unreadSpanMax * this.speed) return false
     const interval = (seconds(1) * this.speed) / perSecondMax
+    if (sender.type === "pod") return this.#takesCallTurn(now, interval, { source: sender.address, ...destination })
+    if (this.#open.size >= entriesMax) return false
+    const name = sender.type === "users" ? `users ${sender.flow}` : sender.type
     const turn = Math.max(this.#turns.get(name) ?? -Infinity, now - (burstMax - 1) * interval)
     if (turn > now) return false
     this.#turns.set(name, turn + interval)
+    return true
+  }
+
+  #takesCallTurn(now: Micros, interval: number, call: Omit<CallCount, "count">): boolean {
+    const key = `${call.source} ${call.to?.address ?? call.name}`
+    const counted = this.#counts.get(key) ?? { ...call, count: 0 }
+    this.#counts.set(key, counted)
+    counted.count++
+    if ((this.#callTurns.get(key) ?? 0) > now || this.#open.size >= entriesMax) return false
+    this.#callTurns.set(key, now + interval * Math.max(1, this.#callTurns.size))
     return true
   }
 }

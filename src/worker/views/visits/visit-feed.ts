@@ -1,10 +1,11 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { withoutPort, type WebRequest } from "../../../machine/net/web.ts"
 import { JourneyLog, type FollowedRequest } from "../../observers/packets/journey-log.ts"
 import { PacketCapture } from "../../observers/packets/packet-capture.ts"
 import type { DiagramData } from "../../protocol/diagram.ts"
-import type { Entrance, Journey } from "../../protocol/visits.ts"
+import type { Entrance, Itinerary, Journey, Loss } from "../../protocol/visits.ts"
 import { ObjectIndex } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { AddressBook } from "./address-book.ts"
@@ -23,8 +24,23 @@ export interface VisitOptions {
   readonly speed: number
 }
 
+/** The requests since the last frame. `name` is set on those of a Pod whose lookup failed. */
+export interface Traffic {
+  /** Those that were followed, and have an outcome. */
+  readonly ended: readonly (Itinerary & {
+    readonly name?: string | undefined
+    readonly sentAt: Micros
+    readonly failure: Loss["failure"] | undefined
+  })[]
+  /** All calls between Pods. Their one stop is what they addressed. */
+  readonly sent: readonly (Itinerary & { readonly name?: string | undefined; readonly count: number })[]
+}
+
+export const noTraffic: Traffic = { ended: [], sent: [] }
+
 export interface VisitUpdate extends Required<Pick<DiagramData, "visits" | "tallies" | "losses">> {
   readonly journeys: readonly Journey[]
+  readonly traffic: Traffic
 }
 
 /** During a skip, requests are sampled as at this speed. */
@@ -59,11 +75,18 @@ export class VisitFeed {
       const journey = journeyOf(request, sources, book())
       return journey ? { request, journey } : []
     })
-    for (const { request, journey } of followed) {
+    const ended = followed.flatMap(({ request, journey }) => {
       const caller = objects.all.get(journey.source) as Pod | undefined
-      if (journey.outcome === "served") this.#losses.addServed(journey)
-      if (journey.outcome === "lost") this.#losses.add(lossOf(journey, request, caller, withCauses), request.endedAt)
-    }
+      const loss = journey.outcome === "lost" ? lossOf(journey, request, caller, withCauses) : undefined
+      if (loss) this.#losses.add(loss, request.endedAt)
+      else if (journey.outcome === "served") this.#losses.addServed(journey)
+      else return []
+      return { ...journey, name: request.name, failure: loss?.failure }
+    })
+    const sent = this.#log.takeCounts().flatMap(({ source: address, to, name, count }) => {
+      const source = book().at({ address, port: 0 })?.id
+      return source === undefined ? [] : { source, stops: [(to && book().at(to)?.id) ?? []].flat(), name, count }
+    })
     const waiting = this.#waiting
     const journeys = this.#changed(followed.map(({ journey }) => journey))
     const showsWays = shows !== "outcomes"
@@ -82,6 +105,7 @@ export class VisitFeed {
       },
       tallies: Object.fromEntries(sources.map(({ id, tally }) => [id, tally])),
       losses: this.#losses.at(kernel.now, speed),
+      traffic: { ended, sent },
       // A skip is too fast to watch. Its requests only leave the marks of their losses.
       journeys: speed === 0 ? journeys.filter(({ id }) => waiting.has(id)) : journeys,
     }

@@ -1,9 +1,10 @@
-import { Ellipsis } from "lucide-react"
+import { Ellipsis, Maximize2, Minimize2 } from "lucide-react"
 import { memo, type CSSProperties, type ReactNode } from "react"
 import { Handle, Position, type Node, type NodeProps } from "reactflow"
 import { useSettings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { openMenu, useFocus } from "../../../view-state/diagram-focus.ts"
+import { setCardOpen } from "../../../view-state/opened-cards.ts"
 import type { Frame, Mark } from "../layout/content.ts"
 import type { Box } from "../layout/sheet.ts"
 import { phraseGap, spanGap, type Line } from "../layout/typeset.ts"
@@ -11,7 +12,10 @@ import { isDimmed, useHighlight } from "../highlight.ts"
 import { SpanView } from "./span.tsx"
 
 export type BoxNode = Node<
-  { readonly box: Box; readonly button?: { readonly isPressed: boolean; readonly isTabStop: boolean } },
+  {
+    readonly box: Box
+    readonly button?: { readonly isPressed: boolean; readonly isTabStop: boolean; readonly connects: boolean }
+  },
   "box"
 >
 
@@ -27,10 +31,15 @@ interface NodeState {
   readonly selection: string | undefined
   readonly tabStop: string
   readonly isReadOnly: boolean
+  /** Whether a wire can be dragged from it. */
+  readonly connects: boolean
 }
 
 /** The React Flow node for a box. A card contains a button; only one of them is in the tab order. */
-export function nodeOf(box: Box, { isHeading, isNamed, parent, selection, tabStop, isReadOnly }: NodeState): BoxNode {
+export function nodeOf(
+  box: Box,
+  { isHeading, isNamed, parent, selection, tabStop, isReadOnly, connects }: NodeState,
+): BoxNode {
   const { id, rect, subject, description } = box
   const { width, height } = rect
   const isButton = description !== undefined && subject === undefined && !isReadOnly
@@ -44,7 +53,7 @@ export function nodeOf(box: Box, { isHeading, isNamed, parent, selection, tabSto
   return {
     id,
     type: "box",
-    data: { box, ...(isButton && { button: { isPressed: selection === id, isTabStop: tabStop === id } }) },
+    data: { box, ...(isButton && { button: { isPressed: selection === id, isTabStop: tabStop === id, connects } }) },
     position: { x: rect.x - (parent?.rect.x ?? 0), y: rect.y - (parent?.rect.y ?? 0) },
     ...(parent && { parentId: parent.id }),
     width,
@@ -74,6 +83,9 @@ const marks: Readonly<Record<Mark, string>> = {
   identity: "diagram-identity",
   tint: "diagram-tint",
   problem: "diagram-problem",
+  cause: "diagram-problem border-l-problem ring-1 ring-problem",
+  suspect: "border-affected bg-affected/12 ring-1 ring-affected forced-colors:border-3 forced-colors:border-dotted",
+  affected: "border-affected ring-[0.5px] ring-affected forced-colors:border-2 forced-colors:border-dashed",
   alert: "border-problem bg-problem-fill/60 forced-colors:border-3 forced-colors:border-double",
   dashed: "border-dashed",
   strong: "border-line-strong",
@@ -83,7 +95,7 @@ const marks: Readonly<Record<Mark, string>> = {
 
 /** Draws a card or a group. */
 export const BoxView = memo(function BoxView({ data: { box, button }, selected }: NodeProps<BoxNode>): ReactNode {
-  const { id, frame, colour, object, lead, lines, padding, description, isCentred } = box
+  const { id, frame, colour, object, lead, lines, padding, description, isCentred, disclosure } = box
   const isDecoy = useHighlight((highlight) => isDimmed(highlight, box))
   const isFiltered = useSettings(
     ({ search }) => object !== undefined && !object.name.includes(search.trim().toLowerCase()),
@@ -99,6 +111,21 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
     (selected || isLaneHovered) && "outline-2 outline-accent",
     isOwnerHovered && "ring-2 ring-identity",
   ]
+  const control = button && (
+    // Its clicks and keys bubble to React Flow.
+    <button
+      type="button"
+      aria-label={description}
+      aria-pressed={disclosure === "onClick" ? undefined : button.isPressed}
+      aria-expanded={disclosure === "onClick" ? false : undefined}
+      title={description}
+      tabIndex={button.isTabStop ? 0 : -1}
+      data-card={id}
+      data-disclosure={disclosure}
+      data-testid={`card-${id}`}
+      className="absolute inset-0 rounded-card hover:bg-text/4"
+    />
+  )
   return (
     <div
       className={`group/card size-full ${isFiltered || isDecoy ? "opacity-35" : ""} ${isDecoy ? "grayscale" : ""}`}
@@ -106,18 +133,12 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
       data-look={object?.look}
     >
       <div className={classes.filter(Boolean).join(" ")} />
-      {button && (
-        // Its clicks and keys bubble to React Flow.
-        <button
-          type="button"
-          aria-label={description}
-          aria-pressed={button.isPressed}
-          title={description}
-          tabIndex={button.isTabStop ? 0 : -1}
-          data-card={id}
-          data-testid={`card-${id}`}
-          className="absolute inset-0 rounded-card hover:bg-text/4"
-        />
+      {button?.connects ? (
+        <Handle id="drag" type="source" position={Position.Right} className="card-handle">
+          {control}
+        </Handle>
+      ) : (
+        control
       )}
       <div
         className="pointer-events-none relative flex size-full items-center whitespace-nowrap"
@@ -131,6 +152,9 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
         </div>
       </div>
       {hasMenu(box) && button && lines.length > 0 && <MenuButton id={id} isAlwaysShown={frame === "none"} />}
+      {button && (disclosure === "closed" || disclosure === "open") && (
+        <Toggle id={id} isOpen={disclosure === "open"} />
+      )}
       <Handle type="source" position={Position.Top} isConnectable={false} className="opacity-0" />
     </div>
   )
@@ -161,6 +185,31 @@ function LineView({ line, isCentred }: { readonly line: Line; readonly isCentred
   )
 }
 
+const cornerButton =
+  "absolute top-px flex h-6 max-h-[calc(100%-2px)] w-6 cursor-pointer items-center justify-center rounded-card text-muted hover:bg-hover hover:text-text"
+const onHover = "bg-raised opacity-0 group-hover/card:opacity-100"
+
+/** A shortcut for the pointer. The card's menu has the same. */
+function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean }): ReactNode {
+  const t = useText()
+  const Icon = isOpen ? Minimize2 : Maximize2
+  return (
+    <span
+      aria-hidden="true"
+      data-testid={`toggle-${id}`}
+      data-no-export
+      title={t(isOpen ? "views>card>close" : "views>card>open")}
+      className={`${cornerButton} right-6 ${isOpen ? "" : `${onHover} [@media(hover:none)]:hidden`}`}
+      onClick={(event) => {
+        event.stopPropagation()
+        setCardOpen(id, !isOpen)
+      }}
+    >
+      <Icon size={13} />
+    </span>
+  )
+}
+
 /** A shortcut for the pointer. The keyboard opens the same menu with M. */
 function MenuButton({ id, isAlwaysShown }: { readonly id: string; readonly isAlwaysShown: boolean }): ReactNode {
   const t = useText()
@@ -170,7 +219,7 @@ function MenuButton({ id, isAlwaysShown }: { readonly id: string; readonly isAlw
       data-testid={`menu-${id}`}
       data-no-export
       title={t("diagram>menuOf", { name: id.slice(id.lastIndexOf("/") + 1) })}
-      className={`absolute top-px right-px flex h-6 max-h-[calc(100%-2px)] w-6 cursor-pointer items-center justify-center rounded-card text-muted hover:bg-hover hover:text-text ${isAlwaysShown ? "" : "bg-raised opacity-0 group-hover/card:opacity-100"}`}
+      className={`${cornerButton} right-px ${isAlwaysShown ? "" : onHover}`}
       onClick={(event) => {
         event.stopPropagation()
         openMenu(id, event.clientX, event.clientY)

@@ -1,5 +1,13 @@
 import { use, useCallback, useMemo, type ReactNode } from "react"
-import { ConnectionMode, MiniMap, ReactFlow, ReactFlowProvider, useReactFlow, ViewportPortal } from "reactflow"
+import {
+  ConnectionLineType,
+  ConnectionMode,
+  MiniMap,
+  ReactFlow,
+  ReactFlowProvider,
+  useReactFlow,
+  ViewportPortal,
+} from "reactflow"
 import { world } from "../../../cluster/engine/world.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
 import { useLecture } from "../../../view-state/lecture.ts"
@@ -23,7 +31,7 @@ import { calloutBandHeight } from "./notes.ts"
 import { OverflowBars } from "./overflow-bars.tsx"
 import { Pointers, useNotes } from "./pointers.tsx"
 import { useCamera } from "./use-camera.ts"
-import { useCardEvents } from "./use-cards.ts"
+import { useCardEvents, type Gestures } from "./use-cards.ts"
 import { useLayout, useReused, useSize } from "./use-layout.ts"
 import { edgesOf, isDrawn, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
 
@@ -32,6 +40,7 @@ interface Props {
   /** The layout aims at this height, and the canvas takes the height of the result. Without it, it fills its parent. */
   readonly heightHint?: number | undefined
   readonly paintedOf?: ((layout: Layout) => Painted) | undefined
+  readonly gestures?: Gestures
   /** Layers over the cards. They can use React Flow's hooks. */
   readonly children?: (geometry: Geometry, layout: Layout) => ReactNode
 }
@@ -72,7 +81,11 @@ const fixedOptions = {
   connectionMode: ConnectionMode.Loose,
   zIndexMode: "manual",
   nodesDraggable: false,
-  nodesConnectable: false,
+  connectOnClick: false,
+  connectionDragThreshold: 6,
+  connectionRadius: 0,
+  connectionLineType: ConnectionLineType.Straight,
+  connectionLineStyle: { stroke: "var(--accent)", strokeWidth: 2, strokeDasharray: "5 4" },
   nodesFocusable: false,
   edgesFocusable: false,
   elementsSelectable: false,
@@ -94,7 +107,7 @@ const fixedOptions = {
   proOptions: { hideAttribution: true },
 } as const
 
-function Flow({ subject, heightHint, paintedOf, children, width, height }: Props & Size): ReactNode {
+function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, height }: Props & Size): ReactNode {
   const t = useText()
   const { screenToFlowPosition } = useReactFlow()
   const isReadOnly = use(OtherBranchContext)
@@ -102,7 +115,8 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
   const isEnlarged = useDiagramView(({ presenting }) => presenting && heightHint === undefined)
   const showsMinimap = useDiagramView(({ minimap }) => minimap)
   const lectureZoom = useLecture(({ zoom }) => zoom)
-  const slideZoom = isEnlarged ? (lectureZoom ?? Math.max(1, Math.min(width / slide.width, height / slide.height))) : 1
+  const fittingZoom = subject.scales ? 1 : Math.max(1, Math.min(width / slide.width, height / slide.height))
+  const slideZoom = isEnlarged ? (lectureZoom ?? fittingZoom) : 1
   const band = callouts.length > 0 ? calloutBandHeight : 0
   const { layout, geometry: placed } = useLayout(subject, {
     width: Math.floor(width / slideZoom),
@@ -146,16 +160,21 @@ function Flow({ subject, heightHint, paintedOf, children, width, height }: Props
     pane,
     baseZoom,
     framed: cameraKeys.flatMap(rectsOf),
-    named: [...namedKeys.flatMap(rectsOf), ...notes.map(({ rect }) => rect)],
+    named: [
+      ...namedKeys.flatMap(rectsOf),
+      ...notes.map(({ rect }) => rect),
+      ...(subject.keptInView ?? []).flatMap(rectsOf),
+    ],
   })
   const events = useCardEvents({
+    gestures,
     boxes: layout.boxes,
     painted,
     isReadOnly,
     reveal: camera.reveal,
     pointOf: ({ clientX, clientY }) => screenToFlowPosition({ x: clientX, y: clientY }),
   })
-  const nodes = useNodes(layout, painted, namedIds, isReadOnly)
+  const nodes = useNodes(layout, painted, namedIds, isReadOnly, hasMouse ? gestures.connects : undefined)
   const end = useEndInFocus(layout.wires)
   const wires = useMemo(() => layout.wires.filter((wire) => isDrawn(wire, end)), [layout, end])
   const edges = useReused(useMemo(() => edgesOf(wires, end), [wires, end]))
@@ -230,6 +249,7 @@ function useNodes(
   painted: Painted | undefined,
   namedIds: ReadonlySet<string>,
   isReadOnly: boolean,
+  connects: Gestures["connects"],
 ): BoxNode[] {
   const selection = useSettings((state) => state.selection)
   const tabStop = useFocus((state) => state.tabStop)
@@ -246,8 +266,9 @@ function useNodes(
           selection,
           tabStop,
           isReadOnly,
+          connects: connects?.(box.id) ?? false,
         }),
       )
-    }, [boxes, painted, namedIds, selection, tabStop, hovered, isReadOnly]),
+    }, [boxes, painted, namedIds, selection, tabStop, hovered, isReadOnly, connects]),
   )
 }

@@ -18,7 +18,7 @@ export function HiddenProblems({ boxes, pane, reveal }: Props): ReactNode {
   const t = useText()
   const dimmed = useHighlight((highlight) => highlight.dimmed)
   const problems = boxes
-    .filter((box) => box.marks?.includes("problem") && !isDimmed({ dimmed }, box))
+    .filter((box) => box.marks?.some((mark) => mark === "problem" || mark === "cause") && !isDimmed({ dimmed }, box))
     .map(({ rect }) => rect)
   const hidden = outOfView(useViewport(), problems, pane)
   const [next] = hidden

@@ -80,6 +80,10 @@ const icons: Readonly<Record<IconName, LucideIcon>> = {
 
 const tones: Readonly<Record<Tone, string>> = {
   name: "font-semibold",
+  problemName: "font-semibold text-problem",
+  recededName: "font-medium text-muted",
+  affected: "font-medium text-affected",
+  link: "font-medium text-accent underline",
   label: "font-medium",
   plain: "",
   muted: "text-muted",
@@ -87,7 +91,7 @@ const tones: Readonly<Record<Tone, string>> = {
   problem: "font-medium text-problem",
 }
 
-const untranslated: ReadonlySet<Tone> = new Set(["name", "label", "reference"])
+const untranslated: ReadonlySet<Tone> = new Set(["name", "problemName", "recededName", "label", "reference"])
 
 const iconTones = { identity: "text-identity", muted: "text-muted", problem: "text-problem" } as const
 

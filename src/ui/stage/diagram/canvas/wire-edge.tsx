@@ -7,6 +7,9 @@ import { arrowheadOf, labelSize, pathOf, type Wire } from "../layout/wire.ts"
 
 export type WireEdge = Edge<{ readonly wire: Wire; readonly isFaded: boolean }, "wire">
 
+const dashes = { solid: undefined, dashed: "5 4", dotted: "0.1 4", inactive: "3 4" } as const
+const crossRadius = 7
+
 function colourOf({ purpose, state, colour }: Wire): string {
   if (state === "broken") return "var(--problem)"
   return ((state === "active" || purpose === "control") && colour) || "var(--line-strong)"
@@ -39,14 +42,17 @@ const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   domAttributes: { "aria-hidden": true },
 })
 
-/** Where wires share a trunk, the active ones lie on top. */
+const layerOf = ({ state, emphasis }: Wire): number =>
+  emphasis === "strong" ? (state === "broken" ? 3 : 2) : Number(state === "active")
+
+/** Where wires share a trunk, the active ones lie on top, and over them those that stand out. */
 export const edgesOf = (wires: readonly Wire[], end: string | undefined): WireEdge[] =>
-  wires.toSorted((a, b) => Number(a.state === "active") - Number(b.state === "active")).map((wire) => edgeOf(wire, end))
+  wires.toSorted((a, b) => layerOf(a) - layerOf(b)).map((wire) => edgeOf(wire, end))
 
 /** Draws a wire along the route that the layout has computed. */
 export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): ReactNode {
   if (!data) return null
-  const { from, to, purpose, points, state, label, labelAt, isTunnel } = data.wire
+  const { from, to, purpose, points, state, label, labelAt, isTunnel, stroke, emphasis, choice, isStopped } = data.wire
   const colour = colourOf(data.wire)
   const labelWidth = textWidth(label ?? "", labelSize)
   const [start = { x: 0, y: 0 }, next = start] = points
@@ -59,7 +65,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       data-to={to}
       data-state={state}
       data-purpose={purpose}
-      opacity={data.isFaded ? 0.55 : 1}
+      opacity={emphasis === "faint" ? 0.35 : data.isFaded && !emphasis ? 0.45 : 1}
       pointerEvents="none"
     >
       {isTunnel && <path d={pathOf(data.wire)} fill="none" stroke={colour} strokeOpacity="0.25" strokeWidth="16" />}
@@ -67,10 +73,27 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
         d={pathOf(data.wire)}
         fill="none"
         stroke={colour}
-        strokeWidth="1.5"
-        strokeDasharray={state === "active" ? undefined : "3 4"}
+        strokeWidth={emphasis === "strong" ? 2.25 : stroke === "dotted" ? 2 : 1.5}
+        strokeLinecap={stroke === "dotted" ? "round" : undefined}
+        strokeDasharray={dashes[stroke ?? (state === "active" ? "solid" : "inactive")]}
       />
-      {!to.startsWith("junction:") && <path d={arrowheadOf(data.wire)} fill={colour} />}
+      {choice !== undefined && (
+        <path
+          d={pathOf(data.wire)}
+          fill="none"
+          stroke="transparent"
+          strokeWidth="10"
+          pointerEvents="stroke"
+          className="cursor-pointer hover:stroke-accent/20"
+          data-choice={choice}
+          data-no-export
+        />
+      )}
+      {isStopped ? (
+        <Cross wire={data.wire} colour={colour} />
+      ) : (
+        !to.startsWith("junction:") && <path d={arrowheadOf(data.wire)} fill={colour} />
+      )}
       {purpose === "call" && !data.wire.isBlockedAtStart && (
         <circle cx={start.x} cy={start.y} r="3" fill="var(--raised)" stroke={colour} strokeWidth="1.5" />
       )}
@@ -92,3 +115,16 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
     </g>
   )
 })
+
+/** It stands on the wire's last stretch, and touches the card. */
+function Cross({ wire: { points }, colour }: { readonly wire: Wire; readonly colour: string }): ReactNode {
+  const [before, tip] = points.slice(-2)
+  if (!before || !tip) return null
+  const [x, y] = [tip.x - crossRadius * Math.sign(tip.x - before.x), tip.y - crossRadius * Math.sign(tip.y - before.y)]
+  return (
+    <g data-testid="call-stop">
+      <circle cx={x} cy={y} r={crossRadius} fill={colour} />
+      <path d={`M${x - 3} ${y - 3}l6 6m0-6l-6 6`} stroke="var(--canvas)" strokeWidth="2" strokeLinecap="round" />
+    </g>
+  )
+}

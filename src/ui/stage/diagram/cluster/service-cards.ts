@@ -45,7 +45,7 @@ export function serviceCards(sheet: Sheet, facts: ClusterFacts, flow: Flow, widt
     return objectCard(sheet, besideBalancer({ ...service, object }, flow), { isBrief, showsKind })
   })
   return present(
-    !showsKind && label(sheet, "services-label", t("views>column>service>name")),
+    !showsKind && label(sheet, "services-label", t("views>display>part>services")),
     ...cards,
     omitted > 0 && label(sheet, "more-services", t("views>more", { count: omitted })),
   )

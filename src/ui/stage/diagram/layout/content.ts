@@ -3,8 +3,18 @@ import type { Micros } from "../../../../core/base/time.ts"
 import type { Look } from "../../../../worker/protocol/diagram.ts"
 import type { Seen } from "../../../../worker/protocol/knowledge.ts"
 
-/** "name" is bold, "label" and "problem" are medium, and the others are regular. A "reference" is a muted name. */
-export type Tone = "name" | "label" | "plain" | "muted" | "reference" | "problem"
+/** A "reference" is a muted name. `typeset.ts` lists those that are bold or medium. */
+export type Tone =
+  | "name"
+  | "problemName"
+  | "recededName"
+  | "label"
+  | "plain"
+  | "muted"
+  | "reference"
+  | "problem"
+  | "affected"
+  | "link"
 
 export type IconName =
   | "pod"
@@ -159,7 +169,18 @@ export interface Phrase {
 export type Row = readonly Phrase[]
 
 export type Frame = "none" | "card" | "quiet" | "group" | "tray" | "pod" | "pill" | "port"
-export type Mark = "identity" | "tint" | "problem" | "alert" | "dashed" | "strong" | "leader" | "stale"
+export type Mark =
+  | "identity"
+  | "tint"
+  | "problem"
+  | "cause"
+  | "suspect"
+  | "affected"
+  | "alert"
+  | "dashed"
+  | "strong"
+  | "leader"
+  | "stale"
 
 /** A card before it has a size and a place. */
 export interface Card {
@@ -180,6 +201,8 @@ export interface Card {
   readonly description?: string | undefined
   /** What a click selects, if not `id`. Such a card has no menu. */
   readonly selects?: string | undefined
+  /** Whether it can be opened in place, or is the heading of an open card. "onClick": a click opens it, and selects nothing. */
+  readonly disclosure?: "closed" | "onClick" | "open" | undefined
   /** For the search, and for marking the cards of a workload that is pointed at. */
   readonly object?: { readonly name: string; readonly workload: string; readonly look: Look | "none" } | undefined
 }

@@ -23,6 +23,10 @@ export interface Subject {
   readonly firstLevel?: (pane: Size) => number
   /** Wires that have no lane of their own. They are routed around the cards once those have their places. */
   readonly links?: (t: Text, rects: ReadonlyMap<string, Rect>) => readonly Link[]
+  /** Its own steps of detail and zoom, if not the usual ones. They also replace the zoom of presentation mode. */
+  readonly scales?: readonly Scale[]
+  /** The cards that the camera shows where the view does not fit, the most important first. */
+  readonly keptInView?: readonly string[]
   /** The view is enlarged only while it keeps this width. */
   readonly comfortableWidth: (pane: Size) => number
 }
@@ -97,7 +101,9 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
   const isCurrent = (scale: Scale): boolean =>
     previous?.key === key && scale.level === previous.level && scale.zoom === previous.zoom
   const isWideEnough = ({ zoom }: Scale): boolean => zoom === 1 || pane.width / zoom >= comfortableWidth
-  const usable = scales.filter((scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)))
+  const usable = (subject.scales ?? scales).filter(
+    (scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)),
+  )
   const fresh = (from = 0): Layout | undefined => firstThatFits(usable.slice(from), 1)
   const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
 

@@ -41,8 +41,8 @@ export const groupId = (subject: string): string => `group:${subject}`
 
 const unusedMax = 36
 const stripeWidth = 3
-/** A heading always shows the button of its menu. */
-const menuWidth = 24
+/** A heading always shows the button of its menu, and that which closes it. */
+const buttonWidth = 24
 
 /** Collects the boxes of one layout, and what the next layout needs to leave them in place. */
 export class Sheet {
@@ -105,8 +105,9 @@ export class Sheet {
     return this.remember(name, unused >= 0 && unused <= unusedMax ? needed + unused : needed + slack)
   }
 
-  paddingOf({ frame, marks, description, isFlat }: Card): Padding {
-    if (frame === "none") return { left: 0, right: description === undefined ? 0 : menuWidth, y: 0 }
+  paddingOf({ frame, marks, description, isFlat, disclosure }: Card): Padding {
+    const buttons = Number(description !== undefined) + Number(disclosure === "open")
+    if (frame === "none") return { left: 0, right: buttons * buttonWidth, y: 0 }
     const { padX, padY } = this.density
     if (frame === "pill") return { left: padX + 4, right: padX + 4, y: padY + 1 }
     return { left: padX + (marks?.includes("identity") ? stripeWidth : 0), right: padX, y: isFlat ? 2 : padY }
@@ -156,10 +157,37 @@ export class Sheet {
   }
 
   /** Places the frame around the cards that name `subject` as their parent. */
-  group(subject: string, area: Rect, style: Pick<Card, "frame" | "marks" | "colour" | "description">): void {
+  group(
+    subject: string,
+    area: Rect,
+    style: Pick<Card, "frame" | "marks" | "colour" | "description">,
+    parent?: string,
+  ): void {
     const rect = { ...area, x: Math.round(area.x), y: Math.round(area.y), width: Math.ceil(area.width) }
-    this.boxes.push({ ...style, id: groupId(subject), subject, rect, lines: [], padding: { left: 0, right: 0, y: 0 } })
+    const padding = { left: 0, right: 0, y: 0 }
+    this.boxes.push({
+      ...style,
+      id: groupId(subject),
+      subject,
+      rect,
+      lines: [],
+      padding,
+      parent: parent && groupId(parent),
+    })
     this.rects.set(subject, rect)
+  }
+
+  /** An empty sheet of this width without a margin, for a view that is drawn inside a card. */
+  inset(width: number): Sheet {
+    const { t, pane, display, density } = this
+    return new Sheet({
+      t,
+      pane: { ...pane, width },
+      display,
+      density: { ...density, margin: 0 },
+      reserve: 0,
+      previous: new Map(),
+    })
   }
 
   /** The height that `draw` needs, without placing anything. */

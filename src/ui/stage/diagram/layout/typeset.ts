@@ -11,7 +11,15 @@ export interface Line {
   readonly indent: number
 }
 
-const heavyTones: ReadonlySet<Tone> = new Set(["name", "label", "problem"])
+const heavyTones: ReadonlySet<Tone> = new Set([
+  "name",
+  "problemName",
+  "recededName",
+  "label",
+  "problem",
+  "affected",
+  "link",
+])
 
 export const spanGap = 4
 export const phraseGap = 6

@@ -18,7 +18,14 @@ export interface Wire {
   readonly isBlocked?: boolean | undefined
   /** The bar is at its start, where the connection is dropped. */
   readonly isBlockedAtStart?: boolean | undefined
+  /** It ends at a cross. */
+  readonly isStopped?: boolean | undefined
   readonly state: GraphEdge["state"]
+  /** By default, only an active wire is solid. */
+  readonly stroke?: "solid" | "dashed" | "dotted" | undefined
+  readonly emphasis?: "strong" | "faint" | undefined
+  /** What a click on it chooses. */
+  readonly choice?: string | undefined
   readonly colour?: string | undefined
   readonly label?: string | undefined
   /** The centre of the label, if not above the first segment. */

@@ -19,6 +19,8 @@ export interface PodFacts {
   readonly services: readonly string[]
   /** Whether its processes, shim and kernel are drawn instead of its containers and volumes. */
   readonly showsLinux?: boolean
+  /** Whether it is the open card of a Pod on the map, which needs no controls. */
+  readonly isInPlace?: boolean
 }
 
 /** The place of the list from which the user chooses a Pod. */
@@ -45,9 +47,12 @@ export function podSubject(facts: PodFacts): Subject {
   }
 }
 
-function headingOf(sheet: Sheet, { detail: { object, owner, containers, volumes }, appearance }: PodFacts): Card {
+function headingOf(
+  sheet: Sheet,
+  { detail: { object, owner, containers, volumes }, appearance, isInPlace }: PodFacts,
+): Card {
   const { t, density } = sheet
-  const isTight = density.level >= level.tight
+  const isTight = density.level >= level.tight || isInPlace
   const facts = present(
     object.pod?.node ? t("views>object>onNode", { node: object.pod.node }) : t("views>cluster>unscheduled"),
     owner ? t("views>pod>owner", { owner }) : t("views>pod>noOwner"),
@@ -59,6 +64,7 @@ function headingOf(sheet: Sheet, { detail: { object, owner, containers, volumes 
     frame: "none",
     lead: icon("pod", isTight ? 24 : 36, "identity"),
     description: appearance?.description ?? object.name,
+    disclosure: isInPlace ? "open" : undefined,
     rows: [
       row(
         titleOf(sheet, object, { size: isTight ? 13 : 16 }),
@@ -90,10 +96,11 @@ function drawPod(sheet: Sheet, facts: PodFacts): Drawing {
   sheet.group(key, { ...outer, height: bottom - margin }, { frame: "pod", colour })
   if (showsLinux) bottom += gap + drawNodeLayers(sheet, detail, { ...outer, y: bottom + gap })
 
+  const wires = wiresOf(sheet, detail, colour).filter(({ from }) => isWide || from !== networkId)
+  if (facts.isInPlace) return { width, height: bottom + margin, wires }
   const controls = { x: inner.x + inner.width - controlsWidth, y: isWide ? inner.y : bottom + gap }
   sheet.rects.set(linuxSwitchId, { ...controls, ...linuxSwitch })
   sheet.rects.set(chooserId, { ...controls, x: controls.x + linuxSwitch.width, ...chooser })
-  const wires = wiresOf(sheet, detail, colour).filter(({ from }) => isWide || from !== networkId)
   return { width, height: Math.max(bottom, controls.y + chooser.height) + margin, wires }
 }
 

@@ -5,13 +5,13 @@ import { isCalm } from "../../../view-state/panes.ts"
 import { useSettings, type Settings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { TabList, TabTrigger } from "../../../widgets/tab-list.tsx"
-import { hasContentFor } from "../../../view-state/cluster-contents.ts"
+import { contentKinds, hasContentFor } from "../../../view-state/cluster-contents.ts"
 import { useShallow } from "zustand/react/shallow"
 import type { DiagramView } from "../../../../teaching/lessons/contract.ts"
 
 function suggestedViews(state: Settings): readonly DiagramView[] {
   if (state.arrangement === "sandbox") return offeredViews.filter((id) => hasContentFor(state.clusterContents, id))
-  return isCalm(state) ? [] : offeredViews
+  return isCalm(state) ? [] : offeredViews.filter((id) => hasContentFor(contentKinds, id))
 }
 
 /** A view that the activity does not suggest gets its tab when it is first shown. The diagram's menu has them all. */

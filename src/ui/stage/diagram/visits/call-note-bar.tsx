@@ -1,14 +1,12 @@
-import { Check, Copy, Info } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { Info } from "lucide-react"
+import type { ReactNode } from "react"
 import type { Text } from "../../../../messages/format.ts"
 import type { CallNote } from "../../../../worker/protocol/call-note.ts"
 import { latestProfile } from "../../../../worker/protocol/time.ts"
-import { tryCopy } from "../../../cluster/engine/try-copy.ts"
 import { navigate, useScreen } from "../../../navigation/navigate.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
 import { isLive } from "../../../platform/is-live.ts"
-import { IconButton } from "../../../widgets/icon-button.tsx"
-import { ManualLink } from "../../../widgets/manual-link.tsx"
+import { showView } from "../../../view-state/diagram-view.ts"
 import { useText } from "../../../widgets/text.ts"
 
 const offerStyle = "rounded font-medium whitespace-nowrap text-accent hover:underline"
@@ -30,8 +28,6 @@ interface Props {
 export function CallNoteBar({ note, withOffer }: Props): ReactNode {
   const t = useText()
   const hasOffer = useScreen(({ type }) => type === "sandbox") && !isEmbedded && withOffer
-  const [isAdding, setIsAdding] = useState(false)
-  const command = hasOffer && note.type === "uncalled" ? note.command : undefined
   return (
     <div
       role="note"
@@ -52,42 +48,13 @@ export function CallNoteBar({ note, withOffer }: Props): ReactNode {
               {t("traffic>note>copy")}
             </button>
           )}
-          {command && (
-            <button
-              type="button"
-              className={offerStyle}
-              aria-expanded={isAdding}
-              onClick={() => setIsAdding(!isAdding)}
-            >
+          {hasOffer && note.type === "uncalled" && (
+            <button type="button" className={offerStyle} onClick={() => showView("application")}>
               {t("traffic>note>add")}
             </button>
           )}
         </p>
-        {command && isAdding && <HowToAdd key={command} command={command} />}
       </div>
     </div>
-  )
-}
-
-function HowToAdd({ command }: { readonly command: string }): ReactNode {
-  const t = useText()
-  const [isCopied, setIsCopied] = useState(false)
-  return (
-    <>
-      <p className="mt-0.5 text-muted">
-        {t("traffic>note>addHow")}{" "}
-        <ManualLink topic="own-system#change-or-add-a-call">{t("traffic>note>manual")}</ManualLink>
-      </p>
-      <div className="flex items-center gap-1">
-        <code translate="no" className="min-w-0 rounded bg-hover px-1 wrap-anywhere">
-          {command}
-        </code>
-        <IconButton
-          icon={isCopied ? Check : Copy}
-          label={t(isCopied ? "panel>copied" : "panel>copy")}
-          onClick={() => void tryCopy(command).then(setIsCopied)}
-        />
-      </div>
-    </>
   )
 }

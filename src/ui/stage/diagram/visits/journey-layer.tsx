@@ -1,6 +1,6 @@
 import { use, useEffect, useEffectEvent, useRef, type ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
-import type { Journey } from "../../../../worker/protocol/visits.ts"
+import type { Itinerary, Journey } from "../../../../worker/protocol/visits.ts"
 import { onJourneys } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { useDirection } from "../direction.ts"
@@ -12,26 +12,36 @@ import { LossMarks } from "./loss-marks.tsx"
 /** A frame brings the requests of this long at most, and they start as far apart as they were sent. */
 const spreadMillisMax = 250
 
+interface Props {
+  readonly layout: Layout
+  /** For a view whose cards stand for several stops. Undefined for a request that it does not draw. */
+  readonly asDrawn?: ((itinerary: Itinerary) => Itinerary | undefined) | undefined
+}
+
 /** The requests that travel through a view, and the places where some were lost. */
-export function JourneyLayer({ layout }: { readonly layout: Layout }): ReactNode {
+export function JourneyLayer({ layout, asDrawn }: Props): ReactNode {
   const isShown = useDirection(({ display }) => display.parts.includes("users"))
   if (use(OtherBranchContext) || !isShown) return null
   return (
     <ViewportPortal>
-      <LossMarks layout={layout} />
-      <DotLayer layout={layout} />
+      <LossMarks layout={layout} asDrawn={asDrawn} />
+      <DotLayer layout={layout} asDrawn={asDrawn} />
     </ViewportPortal>
   )
 }
 
-function DotLayer({ layout }: { readonly layout: Layout }): ReactNode {
+function DotLayer({ layout, asDrawn }: Props): ReactNode {
   const layer = useRef<HTMLDivElement>(null)
   const shown = useRef<Dots>(undefined)
   useEffect(() => shown.current?.reroute(layout), [layout])
   const show = useEffectEvent((dots: Dots, journeys: readonly Journey[], since: number): void => {
     const span = Math.max(1, world.getState().now - since)
     const spread = Math.min(spreadMillisMax, span / 1_000)
-    for (const journey of journeys) dots.show(journey, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
+    for (const journey of journeys) {
+      const itinerary = asDrawn ? asDrawn(journey) : journey
+      if (itinerary)
+        dots.show({ ...journey, ...itinerary }, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
+    }
   })
   useEffect(() => {
     if (!layer.current) return undefined

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { baseName } from "../../../../core/base/base-name.ts"
 import type { Text } from "../../../../messages/format.ts"
-import type { Loss } from "../../../../worker/protocol/visits.ts"
+import type { Itinerary, Loss } from "../../../../worker/protocol/visits.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
 import { showRequestPath, useCanShowPaths } from "../../../tools/actions/request-path.ts"
 import { useText } from "../../../widgets/text.ts"
@@ -74,8 +74,20 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
   return marks
 }
 
+interface Props {
+  readonly layout: Layout
+  readonly asDrawn?: ((itinerary: Itinerary) => Itinerary | undefined) | undefined
+}
+
+/** On the map, the arrows and the closed cards show where calls fail. That leaves the losses at routes and inside open cards. */
+const unshown = (losses: readonly Loss[], asDrawn: NonNullable<Props["asDrawn"]>): readonly Loss[] =>
+  losses.flatMap((loss) => {
+    const drawn = loss.source.includes("/") ? undefined : asDrawn(loss)
+    return drawn && drawn.stops.at(-1) === loss.stops.at(-1) ? { ...loss, ...drawn } : []
+  })
+
 /** A red line and a cross where requests were lost in the last seconds. They stay when nothing moves. */
-export function LossMarks({ layout }: { readonly layout: Layout }): ReactNode {
+export function LossMarks({ layout, asDrawn }: Props): ReactNode {
   const t = useText()
   const losses = useScene(({ diagram }) => diagram.losses ?? noLosses)
   const [showsRequests, seesGates] = [useCanShowPaths(), useCan("seeGates")]
@@ -83,7 +95,7 @@ export function LossMarks({ layout }: { readonly layout: Layout }): ReactNode {
   if (losses.length === 0) return null
   return (
     <svg aria-hidden="true" width={layout.width} height={layout.height} fill="none" className="absolute z-4">
-      {marksOf(t, losses, layout).map(({ x, y, lastLeg, end, words, label }) => (
+      {marksOf(t, asDrawn ? unshown(losses, asDrawn) : losses, layout).map(({ x, y, lastLeg, end, words, label }) => (
         <g
           key={`${x} ${y}`}
           data-testid="loss"

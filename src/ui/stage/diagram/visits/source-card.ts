@@ -1,7 +1,8 @@
+import type { Text } from "../../../../messages/format.ts"
 import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import type { Source } from "../../../../worker/protocol/visits.ts"
 import { machineFault } from "../cards/machine-cards.ts"
-import { icon, phrase, row, text, type Card } from "../layout/content.ts"
+import { icon, phrase, row, text, type Card, type Phrase } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
@@ -15,13 +16,39 @@ interface Facts {
   readonly named: readonly string[]
 }
 
-const icons = { users: "users", browser: "laptop", terminal: "terminal" } as const
+export const sourceIcons = { users: "users", browser: "laptop", terminal: "terminal" } as const
 const widthMin = 220
 /** In a narrower row, a source without counts is only its icon. */
 const namedWidthMin = 480
 const scoreSize = 20
 /** The counts have room for this number, so that they grow without a new layout. */
 const roomFor = { served: 4444, lost: 444 }
+
+const paceOf = (t: Text, { rate }: Source): string =>
+  rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
+
+export function sourceFrame(t: Text, source: Source): Omit<Card, "rows"> {
+  const { id, type, target, lost, hasFailedLookups } = source
+  return {
+    id,
+    frame: "pill",
+    isCentred: true,
+    selects: id === "users" ? undefined : type === "users" ? "users" : "laptop",
+    description: sentences(
+      t("views>source>spoken", { name: t(`views>source>${type}`), target }),
+      paceOf(t, source),
+      t(`views>source>state>${lost}`),
+      hasFailedLookups && t("traffic>kind>dns"),
+    ),
+  }
+}
+
+/** How many of a source's requests were served, and how many lost. */
+export const tallyPhrases = ({ t }: Sheet, source: string, size: number): readonly Phrase[] =>
+  (["served", "lost"] as const).map((outcome) => {
+    const width = textWidth(t(`views>source>${outcome}`, { number: roomFor[outcome] }), size, "bold")
+    return phrase({ type: "tally", source, outcome, width, size })
+  })
 
 /** Who sends requests, with counts that follow the clock by themselves. They share a row of this width. */
 export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, width: number): readonly Card[] {
@@ -44,38 +71,26 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
   const isStacked = hasGroups && width / sources.filter(isCounted).length < widthMin
   const countSize = isScore ? scoreSize : size
   const cardOf = (source: Source): Card => {
-    const { id, type, target, rate, lost, hasFailedLookups } = source
+    const { id, type, target, lost } = source
     const name = t(`views>source>${type}`)
-    const pace = rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
     const title = row(
       phrase(
-        icon(icons[type], 16),
+        icon(sourceIcons[type], 16),
         isCounted(source) ? text(name, "name", size) : text(width < namedWidthMin ? "" : name, "plain", size),
       ),
       showsTarget(source) && phrase(text(`→ ${target}`, "label", density.small)),
-      (hasGroups || !sheet.isSubject("users")) && phrase(text(pace, "muted", density.small)),
+      (hasGroups || !sheet.isSubject("users")) && phrase(text(paceOf(t, source), "muted", density.small)),
     )
-    const counts = row(
-      ...(isCounted(source) ? (["served", "lost"] as const) : []).map((outcome) => {
-        const room = textWidth(t(`views>source>${outcome}`, { number: roomFor[outcome] }), countSize, "bold")
-        return phrase({ type: "tally", source: id, outcome, width: room, size: countSize })
-      }),
-    )
+    const counts = isCounted(source) ? tallyPhrases(sheet, id, countSize) : []
     const fitsOneLine = !isScore && rowWidth([...title, ...counts]) + 2 * (density.padX + 4) <= widthMax
-    const stacked = [row(phrase(icon(icons[type], 16), text(target, "name", size))), ...counts.map((each) => [each])]
+    const stacked = [
+      row(phrase(icon(sourceIcons[type], 16), text(target, "name", size))),
+      ...counts.map((each) => [each]),
+    ]
     const lines = isStacked && type === "users" ? stacked : fitsOneLine ? [[...title, ...counts]] : [title, counts]
     return {
-      id,
-      frame: "pill",
+      ...sourceFrame(t, source),
       marks: lost === "most" && isCounted(source) ? ["alert"] : [],
-      isCentred: true,
-      selects: id === "users" ? undefined : type === "users" ? "users" : "laptop",
-      description: sentences(
-        t("views>source>spoken", { name, target }),
-        pace,
-        t(`views>source>state>${lost}`),
-        hasFailedLookups && t("traffic>kind>dns"),
-      ),
       rows: [...lines, row(type === "users" && machine && machineFault(sheet, machine))],
     }
   }

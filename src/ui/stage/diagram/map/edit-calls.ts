@@ -1,0 +1,76 @@
+// Changes a workload's calls as its user would: with kubectl, and in the manifest that the editor has open.
+import { callsVariable } from "../../../../core/api/calls/stated-calls.ts"
+import type { CallKind } from "../../../../core/api/calls/contract.ts"
+import { baseName } from "../../../../core/base/base-name.ts"
+import { quoted } from "../../../../machine/shell/quote.ts"
+import {
+  cardOfStop,
+  type CallSource,
+  type CallsVariable,
+  type MapCall,
+  type SystemMap,
+} from "../../../../worker/protocol/map.ts"
+import { runLine } from "../../../cluster/engine/command-log.ts"
+import { useWorld, world } from "../../../cluster/engine/world.ts"
+import { useScreen } from "../../../navigation/navigate.ts"
+import { isEmbedded } from "../../../platform/is-embedded.ts"
+import { changeOpenTexts } from "../../../tools/editor/draft.ts"
+import { chooseCall } from "../../../view-state/opened-cards.ts"
+import { withCall } from "./calls-variable.ts"
+import { mapText } from "./text.ts"
+
+/** In a lesson or a scenario the calls are the author's, and changing them would repair nothing. */
+export function useCanEditCalls(): boolean {
+  const hasGoals = useWorld(({ scenarioRun }) => (scenarioRun?.goals.length ?? 0) > 0)
+  return useScreen(({ type }) => type === "sandbox") && !isEmbedded && !hasGoals
+}
+
+async function writeVariable(
+  workload: string,
+  { container, hasSiblings }: CallsVariable,
+  value: string,
+): Promise<void> {
+  const { kind, name, namespace } = world.getState().resources.get(workload) ?? {}
+  if (!kind || !name || !namespace) return
+  const line = quoted([
+    "kubectl",
+    "set",
+    "env",
+    `${kind.toLowerCase()}/${name}`,
+    ...(namespace === "default" ? [] : ["-n", namespace]),
+    ...(hasSiblings ? ["-c", container] : []),
+    value === "" ? `${callsVariable}-` : `${callsVariable}=${value}`,
+  ])
+  const [result, { withVariable }] = await Promise.all([runLine(line), import("../../../tools/editor/set-variable.ts")])
+  if (result?.exit === 0)
+    changeOpenTexts((text) =>
+      withVariable(text, { kind, name, namespace, container }, callsVariable, value || undefined),
+    )
+}
+
+export const variableOf = ({ from, source }: MapCall, { workloads }: SystemMap): CallsVariable | undefined =>
+  workloads.find(({ key }) => key === from)?.editable.find(({ container }) => container === source?.container)
+
+/** Without a `kind`, a call that the user has added is removed. */
+export async function changeCall(call: MapCall, system: SystemMap, kind: CallKind | undefined): Promise<void> {
+  const variable = variableOf(call, system)
+  if (variable && call.source) await writeVariable(call.from, variable, withCall(variable.value, call.source, kind))
+}
+
+/** Returns why the call cannot be added, if so. One that is there already is chosen instead. */
+export function addCall(from: string, to: string, system: SystemMap): string | undefined {
+  const known = system.calls.find((call) => call.from === from && cardOfStop(call.to ?? "", system.backends) === to)
+  if (known) {
+    chooseCall(known.id)
+    if (known.kind === "unused") void changeCall(known, system, "needed")
+    return undefined
+  }
+  const [variable] = system.workloads.find(({ key }) => key === from)?.editable ?? []
+  const service = system.workloads.find(({ key }) => key === to)?.service
+  if (!variable) return mapText("add>fixed", { name: baseName(from) })
+  if (!service) return mapText("add>noService", { name: baseName(to) })
+  const host = service.namespace === from.split("/")[1] ? service.name : `${service.name}.${service.namespace}`
+  const source: Pick<CallSource, "address" | "entries"> = { address: `${host}:${service.port}`, entries: [] }
+  void writeVariable(from, variable, withCall(variable.value, source, "needed"))
+  return undefined
+}

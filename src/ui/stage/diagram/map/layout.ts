@@ -1,0 +1,91 @@
+// The map: what depends on what, and where it breaks.
+import { detailRow } from "../cards/object-card.ts"
+import { arranged, bestOf, fits, type Effort } from "../layered/arrangements.ts"
+import { fittedBlock, stacked, type Block } from "../layout/block.ts"
+import { present, type Card } from "../layout/content.ts"
+import { level, type Scale } from "../layout/density.ts"
+import type { Drawing, Subject } from "../layout/layout.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { entranceBlock } from "./entrance-card.ts"
+import type { MapModel } from "./model.ts"
+import { areaTitle, blockOf } from "./node-blocks.ts"
+import type { Widths } from "./open-card.ts"
+import { mapText } from "./text.ts"
+
+const enlargements = [2.2, 2, 1.8, 1.65, 1.5, 1.35, 1.2, 1.1]
+
+/** The map fills a projector by itself. It is first made smaller, then tighter, and only then arranged another way. */
+const scales: readonly Scale[] = [
+  ...enlargements.map((zoom) => ({ level: level.snug, zoom })),
+  ...[level.snug, level.tight, level.dense, level.packed].map((each) => ({ level: each, zoom: 1 })),
+]
+
+export function mapSubject(model: MapModel): Subject {
+  const { facts, graph, insides, nodeOf } = model
+  const [cause] = facts.system.troubles
+  const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
+  return {
+    scales,
+    key: [...insides.keys(), facts.openPod?.object.key].join(),
+    comfortableWidth: () => 700,
+    load:
+      graph.nodes.length +
+      graph.links.length +
+      [...insides.values()].reduce((sum, { objects }) => sum + objects.length, 0),
+    keptInView: present(facts.openPod?.object.key, opened, cause && nodeOf.get(cause.key)),
+    draw: (sheet) => drawMap(sheet, model),
+  }
+}
+
+const widthChoices: readonly Omit<Widths, "open">[] = [
+  { closed: 140, card: 250 },
+  { closed: 126, card: 195 },
+  { closed: 114, card: 155 },
+  { closed: 108, card: 124 },
+]
+/** A narrower pane is as likely to suit a map from the top. */
+const landscapeWidthMin = 700
+
+function effortAt({ density, pane }: Sheet): Effort {
+  if (density.level === level.packed) return "wrapped"
+  return density.level > level.tight || pane.width < landscapeWidthMin ? "turned" : "plain"
+}
+
+function drawMap(sheet: Sheet, model: MapModel): Drawing {
+  const { density, pane } = sheet
+  const { margin } = density
+  const { omitted } = model.facts.graph
+  const note: Card = {
+    id: "omitted",
+    frame: "none",
+    rows: [detailRow(sheet, omitted > 0 ? mapText("omitted", { count: omitted }) : "")],
+  }
+  const noteBlock = fittedBlock(sheet, note, pane.width - 2 * margin)
+  const room = {
+    width: pane.width - 2 * margin,
+    height: pane.height - 2 * margin - (omitted > 0 ? noteBlock.height + density.gap : 0),
+  }
+  const effort = effortAt(sheet)
+  const titleOf = (area: string): Card | undefined => (area === "" ? undefined : areaTitle(sheet, model, area))
+  const gaps = [density.level < level.dense ? 44 : 34, 84] as const
+  const blockAt = (choice: Omit<Widths, "open">): Block => {
+    const widths = { ...choice, open: room.width }
+    const blocks = new Map([
+      ...model.entrances.map((node) => [node.id, entranceBlock(sheet, node)] as const),
+      ...model.nodes.map((node) => [node.id, blockOf(sheet, model, node, widths, effort)] as const),
+    ])
+    return arranged(
+      sheet,
+      model.graph,
+      { blocks, titleOf },
+      { room, effort, gaps, spacings: [Math.max(6, density.cardGap), 26] },
+    )
+  }
+  const choices = widthChoices.slice(0, density.level + 1)
+  const [, block = noteBlock] = bestOf(choices, blockAt, room) ?? []
+  const whole = stacked([block, noteBlock], density.gap)
+  const size = { width: whole.width + 2 * margin, height: whole.height + 2 * margin }
+  // Finding the order is the costly part. An attempt that does not fit is dropped, unless it is the last.
+  if (!fits(block, room) && density.level < level.packed) return { ...size, wires: [] }
+  return { ...size, wires: whole.place({ ...whole, x: margin, y: margin }, undefined) }
+}

@@ -1,0 +1,146 @@
+import { Plus, X } from "lucide-react"
+import { useState, type ReactNode } from "react"
+import { baseName } from "../../../../core/base/base-name.ts"
+import { cardOfStop, type Trouble } from "../../../../worker/protocol/map.ts"
+import { useCan } from "../../../cluster/engine/policy.ts"
+import { askObject } from "../../../tools/actions/ask-why.ts"
+import { showRequestPath, useCanShowPaths } from "../../../tools/actions/request-path.ts"
+import { FieldLink } from "../../../tools/why/live-path.tsx"
+import { chooseCall } from "../../../view-state/opened-cards.ts"
+import { IconButton } from "../../../widgets/icon-button.tsx"
+import { AddCall } from "./add-call.tsx"
+import { ChosenCall } from "./chosen-call.tsx"
+import type { MapModel } from "./model.ts"
+import { mapText } from "./text.ts"
+import { troubleSentence } from "./trouble-text.ts"
+
+interface Props {
+  readonly model: MapModel
+  /** Undefined where calls cannot be edited. */
+  readonly onAdd: ((from: string, to: string) => void) | undefined
+  /** Why the last call could not be added. */
+  readonly refusal: string | undefined
+  readonly onDismiss: () => void
+}
+
+const linkStyle = "rounded text-accent underline"
+
+/** One sentence below the map. Its height is fixed, so that a longer text covers the map instead of moving it. */
+export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
+  const { system, chosenCall } = model.facts
+  const [isAdding, setIsAdding] = useState(false)
+  const chosen = system.calls.find(({ id }) => id === chosenCall)
+  const content = (): ReactNode => {
+    if (isAdding && onAdd) return <AddCall model={model} onAdd={onAdd} onClose={() => setIsAdding(false)} />
+    if (refusal)
+      return (
+        <>
+          <p role="alert">{refusal}</p>
+          <IconButton icon={X} label={mapText("call>close")} onClick={onDismiss} />
+        </>
+      )
+    if (chosen) return <ChosenCall call={chosen} system={system} canEdit={onAdd !== undefined} />
+    const [cause] = system.troubles
+    return (
+      <>
+        {cause ? (
+          <Cause cause={cause} troubles={system.troubles} />
+        ) : (
+          <Hint model={model} canEdit={onAdd !== undefined} />
+        )}
+        {onAdd && (
+          <button
+            type="button"
+            className="diagram-button in-data-presenting:hidden"
+            data-testid="add-call"
+            onClick={() => setIsAdding(true)}
+          >
+            <Plus size={14} aria-hidden="true" />
+            <span className="@max-[560px]/diagram:sr-only">{mapText("add>open")}</span>
+          </button>
+        )}
+      </>
+    )
+  }
+  return (
+    <div className="map-bar" data-map-bar data-testid="map-bar">
+      <div>{content()}</div>
+    </div>
+  )
+}
+
+function Cause({ cause, troubles }: { readonly cause: Trouble; readonly troubles: readonly Trouble[] }): ReactNode {
+  const [canAsk, seesGates, showsPaths] = [useCan("askWhy"), useCan("seeGates"), useCanShowPaths()]
+  const hasPath = cause.reachesVisitors === true && seesGates && showsPaths
+  const others = troubles.filter(({ role }) => role !== "affected").length - 1
+  return (
+    <p data-testid="map-cause">
+      <span className="font-medium" data-spoken>
+        {troubleSentence(cause, cause.reachesVisitors)}
+      </span>{" "}
+      {others > 0 && <span className="text-muted">{mapText("moreFaults", { count: others })} </span>}
+      {cause.field && (
+        <span className="mr-1">
+          <FieldLink key={JSON.stringify(cause.field)} field={cause.field} />{" "}
+        </span>
+      )}
+      {(hasPath || canAsk) && (
+        <button
+          type="button"
+          className={linkStyle}
+          data-testid="map-why"
+          onClick={() => (hasPath ? showRequestPath({ lostAt: baseName(cause.key) }, false) : askObject(cause.key))}
+        >
+          {mapText("why")}
+        </button>
+      )}
+    </p>
+  )
+}
+
+const namedMax = 3
+
+/** The workloads with a Service that neither a call nor an entrance leads to. */
+function uncalledIn({ facts: { system }, graph, units, prefix, collectors }: MapModel): readonly string[] {
+  const reached = new Set([
+    ...graph.links.map(({ to }) => to),
+    ...collectors.keys(),
+    ...system.entrances.map(({ key }) => cardOfStop(key, system.backends)),
+  ])
+  return units
+    .filter(({ key, services }) => services.length > 0 && !reached.has(key))
+    .map(({ key }) => baseName(key).slice(prefix.length))
+}
+
+function Hint({ model, canEdit }: { readonly model: MapModel; readonly canEdit: boolean }): ReactNode {
+  const { calls } = model.facts.system
+  const seesGates = useCan("seeGates")
+  const uncalled = canEdit && !model.isGrouped ? uncalledIn(model) : []
+  const named = uncalled.slice(0, uncalled.length > namedMax ? namedMax - 1 : namedMax)
+  const names = new Intl.ListFormat(document.documentElement.lang || "en").format(
+    uncalled.length > named.length
+      ? [...named, mapText("hint>more", { count: uncalled.length - named.length })]
+      : named,
+  )
+  const outside = calls.filter(({ kind }) => kind === "outside")
+  const wordsOf = (): string => {
+    if (uncalled.length > 0) return `${mapText("hint>uncalled", { names })} ${mapText("hint>drag")}`
+    if (calls.length === outside.length) return seesGates ? mapText("hint>none") : ""
+    if (calls.some(({ isDoubtful }) => isDoubtful)) return mapText("hint>doubtful")
+    return mapText(seesGates ? "hint>calls" : "hint>hidden")
+  }
+  return (
+    <p className="text-muted">
+      {wordsOf()}{" "}
+      {outside.length > 0 && (
+        <button
+          type="button"
+          className={`${linkStyle} @max-[560px]/diagram:hidden`}
+          onClick={() => chooseCall(outside[0]?.id)}
+        >
+          {mapText("hint>outside", { count: outside.length })}
+        </button>
+      )}
+    </p>
+  )
+}

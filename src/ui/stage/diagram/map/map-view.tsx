@@ -1,0 +1,95 @@
+import { use, useMemo, useState, type ReactNode } from "react"
+import { useCan, useShowsOnlyListed } from "../../../cluster/engine/policy.ts"
+import { useScreen } from "../../../navigation/navigate.ts"
+import { sendTo } from "../../../tools/actions/send-traffic.ts"
+import { chooseCall, useOpenedCards } from "../../../view-state/opened-cards.ts"
+import { useText } from "../../../widgets/text.ts"
+import { Canvas } from "../canvas/canvas.tsx"
+import type { Gestures } from "../canvas/use-cards.ts"
+import { useAppearances } from "../cards/appearance.ts"
+import { useDisplay } from "../direction.ts"
+import { Empty } from "../empty.tsx"
+import { useNamedKeys } from "../named.ts"
+import { OtherBranchContext, useGraph, useScene, useVisits } from "../scene.ts"
+import { JourneyLayer } from "../visits/journey-layer.tsx"
+import { addCall, useCanEditCalls } from "./edit-calls.ts"
+import { systemOfGraph } from "./facts.ts"
+import { itineraryOn } from "./itinerary.ts"
+import { mapSubject } from "./layout.ts"
+import { MapBar } from "./map-bar.tsx"
+import { modelOf, type MapModel } from "./model.ts"
+
+/** Undefined until the engine has sent the calls. */
+function useModel(): MapModel | undefined {
+  const graph = useGraph()
+  const appearances = useAppearances(graph)
+  const [visits, display, named] = [useVisits(), useDisplay(), useNamedKeys()]
+  const hasOnlyListed = useShowsOnlyListed()
+  const sent = useScene(({ diagram }) => diagram.map)
+  const { toggled, inside, chosenCall } = useOpenedCards((state) => state)
+  const openPod = useScene(({ diagram: { pod } }) => (pod?.object.key === inside ? (pod ?? undefined) : undefined))
+  const isSandbox = useScreen(({ type }) => type === "sandbox")
+  const offersVisitors = useCan("changeTraffic") && isSandbox
+  return useMemo(() => {
+    const system = hasOnlyListed ? systemOfGraph(graph) : sent
+    return (
+      system &&
+      modelOf({ graph, appearances, visits, system, display, named, toggled, openPod, chosenCall, offersVisitors })
+    )
+  }, [graph, appearances, visits, hasOnlyListed, sent, display, named, toggled, openPod, chosenCall, offersVisitors])
+}
+
+/** What depends on what, and where it breaks. */
+export function MapView(): ReactNode {
+  const t = useText()
+  const model = useModel()
+  if (!model) return null
+  return model.graph.nodes.length === 0 ? <Empty text={t("views>application>empty")} /> : <SystemMap model={model} />
+}
+
+function SystemMap({ model }: { readonly model: MapModel }): ReactNode {
+  const { facts, entrances, nodeOf, units } = model
+  const subject = useMemo(() => mapSubject(model), [model])
+  const isOtherBranch = use(OtherBranchContext)
+  const canEdit =
+    useCanEditCalls() && !isOtherBranch && facts.system.workloads.some(({ editable }) => editable.length > 0)
+  const [refusal, setRefusal] = useState<string>()
+  const add = (from: string, to: string): void => setRefusal(from === to ? undefined : addCall(from, to, facts.system))
+  const gestures: Gestures = {
+    onCardClick({ id }) {
+      const target = entrances.find((each) => each.id === id)?.offer?.target
+      if (target !== undefined) sendTo(target)
+      return target !== undefined
+    },
+    onChooseWire(id) {
+      setRefusal(undefined)
+      chooseCall(id)
+    },
+    ...(canEdit && {
+      connects: (id) => units.some(({ key }) => key === id),
+      onConnect(from, to) {
+        const callee = nodeOf.get(to)
+        if (callee && units.some(({ key }) => key === callee)) add(from, callee)
+      },
+    }),
+  }
+  // Open cards say their faults themselves, and need the room.
+  const hasBar = !model.isDetailed || (canEdit && units.length > 1) || facts.chosenCall !== undefined
+  return (
+    <div className="relative flex size-full flex-col">
+      <div className="min-h-0 flex-1">
+        <Canvas subject={subject} gestures={gestures}>
+          {(_, layout) => <JourneyLayer layout={layout} asDrawn={(itinerary) => itineraryOn(model, itinerary)} />}
+        </Canvas>
+      </div>
+      {hasBar && (
+        <MapBar
+          model={model}
+          onAdd={canEdit ? add : undefined}
+          refusal={refusal}
+          onDismiss={() => setRefusal(undefined)}
+        />
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,139 @@
+// The card for each kind of node.
+import { unreachable } from "../../../../core/base/assert.ts"
+import { baseName } from "../../../../core/base/base-name.ts"
+import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
+import { cardOfStop, type Trouble } from "../../../../worker/protocol/map.ts"
+import type { Appearance } from "../cards/appearance.ts"
+import { terminatingPhrase } from "../cards/object-card.ts"
+import type { Effort } from "../layered/arrangements.ts"
+import { fittedBlock, type Block } from "../layout/block.ts"
+import { phrase, present, row, text, type Card, type IconName } from "../layout/content.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { factText, sentences } from "../scene.ts"
+import { briefBlock, leadOf, troubleWords, usualWords, type Brief } from "./closed-card.ts"
+import { deliveryCard, isDelivery } from "./delivery-card.ts"
+import type { MapFacts } from "./facts.ts"
+import { insideOf } from "./inside.ts"
+import type { MapModel } from "./model.ts"
+import { namespaceId, type MapNode } from "./nodes.ts"
+import { objectBlock, openBlock, type Widths } from "./open-card.ts"
+import { spokenOf } from "./speech.ts"
+import { mapText } from "./text.ts"
+import type { Unit } from "./units.ts"
+
+export function namespaceTitle({ t, density }: Sheet, id: string, name: string): Card {
+  const title = phrase(text(t("views>cluster>namespace"), "muted", density.small), text(name, "label", density.small))
+  return { id, frame: "none", rows: [row(title)] }
+}
+
+export function areaTitle(sheet: Sheet, { facts, isGrouped }: MapModel, name: string): Card {
+  const id = namespaceId(name)
+  const title = namespaceTitle(sheet, `namespace:${name}`, name)
+  const rows = [row(...title.rows.flat(), facts.graph.terminating?.includes(id) && terminatingPhrase(sheet))]
+  return isGrouped
+    ? { ...title, id, rows, description: mapText("namespace", { name }), disclosure: "open" }
+    : { ...title, rows }
+}
+
+const roleOf = ({ system }: MapFacts, trouble: Trouble | undefined): Brief["role"] =>
+  trouble?.role ?? (system.troubles.length > 0 ? "receded" : undefined)
+
+const appearanceOf = ({ appearances }: MapFacts, object: GraphObject): Appearance =>
+  appearances.get(object.key) ?? { object, colour: undefined, description: object.name }
+
+function briefOfUnit(
+  sheet: Sheet,
+  { facts, prefix, collectors }: MapModel,
+  unit: Unit,
+  trouble: Trouble | undefined,
+): Brief {
+  const { key, object, services } = unit
+  const { system } = facts
+  const appearance = appearanceOf(facts, object)
+  const callers = collectors.get(key)
+  const blocked = system.calls.find(({ to = "", policies }) => policies && cardOfStop(to, system.backends) === key)
+  const notes = present(
+    callers !== undefined && object.look === "ready" && mapText("state>collects", { count: callers }),
+    system.troubles.length === 0 && blocked && mapText("state>policyNamed", { policies: blocked.policies }),
+  )
+  const isStore = system.workloads.some((each) => each.key === key && each.isStore)
+  return {
+    card: {
+      id: key,
+      colour: "var(--accent)",
+      description: sentences(
+        `${object.kind} ${object.name}: ${factText(sheet.t, object.status)}`,
+        spokenOf(key, system),
+      ),
+      object: { name: object.name, workload: key, look: object.look },
+      disclosure: "onClick",
+    },
+    name: object.name.slice(prefix.length),
+    icons: present<IconName>(services.some(({ isExposed }) => isExposed) && "internet", isStore && "etcd"),
+    lead: leadOf(sheet, appearance),
+    words: trouble ? troubleWords(trouble) : [...notes, ...usualWords(sheet, appearance)],
+    role: roleOf(facts, trouble),
+    isDashed: object.look === "terminating",
+  }
+}
+
+/** A route, a Gateway, or a Service that is not the way into one workload. */
+function briefOfObject(facts: MapFacts, { object, description }: Appearance, trouble: Trouble | undefined): Brief {
+  const { key, kind, name, look, missing, workload } = object
+  return {
+    card: { id: key, description, selects: missing && workload, object: { name, workload: key, look } },
+    name,
+    icons: present<IconName>(facts.system.entrances.some((each) => each.key === key) && "internet"),
+    words: missing ? [mapText("state>missing")] : trouble ? troubleWords(trouble) : [kind],
+    role: roleOf(facts, trouble),
+    isDashed: missing === true,
+  }
+}
+
+export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
+  const { facts } = model
+  const { id } = node
+  const trouble = facts.system.troubles.find(({ key }) => model.nodeOf.get(key) === id)
+  const brief = (content: Brief): Block => briefBlock(sheet, content, widths.closed)
+  switch (node.type) {
+    case "closed":
+      return brief(briefOfUnit(sheet, model, node.unit, trouble))
+    case "open": {
+      const inside = model.insides.get(id) ?? insideOf(facts, node.unit, node.chains)
+      return openBlock(sheet, facts, inside, { widths, effort, trouble, spoken: spokenOf(id, facts.system) })
+    }
+    case "missing": {
+      const { name } = node
+      const card = {
+        id,
+        description: mapText("spoken>missing", { name }),
+        selects: facts.system.calls.find(({ to }) => to === id)?.from,
+      }
+      return brief({ card, name, words: [mapText("state>missing")], role: "receded", isDashed: true })
+    }
+    case "namespace": {
+      const { name, units } = node
+      const count = mapText("workloads", { count: units.length })
+      const description = sentences(
+        mapText("namespace", { name }),
+        count,
+        trouble && spokenOf(trouble.key, facts.system),
+      )
+      const words = [trouble ? baseName(trouble.key) : count]
+      return brief({ card: { id, description, disclosure: "onClick" }, name, words, role: roleOf(facts, trouble) })
+    }
+    case "object": {
+      const appearance = appearanceOf(facts, node.object)
+      if (isDelivery(node.object))
+        return fittedBlock(sheet, deliveryCard(sheet, appearance), Math.min(widths.open, 1.5 * widths.card))
+      // Routes are the subject where a lesson picks them.
+      const isBrief =
+        !model.isDetailed && !sheet.isPicked("routes") && ["gateway", "route", "service"].includes(node.object.role)
+      return isBrief
+        ? brief(briefOfObject(facts, appearance, trouble))
+        : objectBlock(sheet, appearance, widths, !node.area)
+    }
+    default:
+      return unreachable(node)
+  }
+}

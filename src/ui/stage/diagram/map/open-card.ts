@@ -1,0 +1,144 @@
+// A workload's card when it is open: its Services, Pods and their owners, and below them what all its Pods use.
+import type { Trouble } from "../../../../worker/protocol/map.ts"
+import type { Appearance } from "../cards/appearance.ts"
+import { detailRow, objectCard } from "../cards/object-card.ts"
+import { podCard } from "../cards/pod-card.ts"
+import { arranged, type Effort } from "../layered/arrangements.ts"
+import type { Graph } from "../layered/graph.ts"
+import { cardBlock, fittedBlock, nested, stacked, type Block } from "../layout/block.ts"
+import { phrase, present, row, text, type Card, type Mark } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { podSubject } from "../pod/layout.ts"
+import { factText, sentences } from "../scene.ts"
+import type { MapFacts } from "./facts.ts"
+import type { Inside } from "./inside.ts"
+import { mapText } from "./text.ts"
+import { isShown, type Unit } from "./units.ts"
+
+/** How wide the parts of the map may be. */
+export interface Widths {
+  /** The least for a closed card. */
+  readonly closed: number
+  /** The most for the card of an object. */
+  readonly card: number
+  /** The most for an open card. */
+  readonly open: number
+}
+
+const openPodWidths = { min: 340, max: 520 }
+/** A Pod's card has more on one line than the others. */
+const podWidthShare = 1.2
+
+function podBlock(sheet: Sheet, facts: MapFacts, { pods }: Unit, appearance: Appearance, widths: Widths): Block {
+  const { object } = appearance
+  if (facts.openPod?.object.key === object.key) {
+    const wanted = Math.max(openPodWidths.min, Math.min(openPodWidths.max, 2.4 * widths.card))
+    const subject = podSubject({ detail: facts.openPod, appearance, services: [], isInPlace: true })
+    return nested(sheet, subject, Math.min(wanted, widths.open - 4 * sheet.density.padX))
+  }
+  // Siblings state a common problem once.
+  const problem = factText(sheet.t, object.problem)
+  const showsProblem = pods.find((each) => factText(sheet.t, each.problem) === problem) === object
+  const cardAt = (width: number): Card => ({
+    ...podCard(sheet, appearance, width, { showsNode: true, showsProblem }),
+    disclosure: object.seen ? undefined : "closed",
+  })
+  return cardBlock(sheet, cardAt, Math.round(widths.card * podWidthShare))
+}
+
+export function objectBlock(
+  sheet: Sheet,
+  appearance: Appearance,
+  { card: width }: Widths,
+  showsNamespace: boolean,
+): Block {
+  const isBrief = sheet.density.level === level.packed && ["service", "revision"].includes(appearance.object.role)
+  return fittedBlock(sheet, objectCard(sheet, appearance, { isBrief, showsNamespace, width }), width)
+}
+
+function headingOf(sheet: Sheet, facts: MapFacts, appearance: Appearance, spoken: string): Card {
+  const { object } = appearance
+  const whole = objectCard(sheet, appearance, { showsNamespace: false })
+  const rows = isShown(facts, object) ? whole.rows : [row(phrase(text(object.name, "name", sheet.density.body)))]
+  return {
+    ...whole,
+    rows,
+    description: sentences(whole.description, spoken),
+    frame: "none",
+    marks: [],
+    disclosure: "open",
+  }
+}
+
+interface OpenOptions {
+  readonly widths: Widths
+  readonly effort: Effort
+  readonly trouble: Trouble | undefined
+  /** Its calls and its trouble, in words. */
+  readonly spoken: string
+}
+
+function bodyOf(sheet: Sheet, facts: MapFacts, inside: Inside, { widths, effort }: OpenOptions, room: number): Block {
+  const { unit, objects, omitted } = inside
+  const blocks = new Map(
+    objects.flatMap(({ key, role, namespace }) => {
+      const appearance = facts.appearances.get(key)
+      if (!appearance) return []
+      const isElsewhere = namespace !== unit.object.namespace
+      const block =
+        role === "pod"
+          ? podBlock(sheet, facts, unit, appearance, widths)
+          : objectBlock(sheet, appearance, widths, isElsewhere)
+      return [[key, block] as const]
+    }),
+  )
+  const spacing = Math.max(4, sheet.density.cardGap)
+  // Cards that no line joins would otherwise stand in one long row.
+  const within = (graph: Graph, looseWidth: number): Block => {
+    const width = graph.links.length > 0 ? room : Math.min(room, looseWidth)
+    return arranged(
+      sheet,
+      graph,
+      { blocks },
+      { room: { width, height: Infinity }, effort, gaps: [28, 28], spacings: [spacing, spacing] },
+    )
+  }
+  const main = within(inside.main, 2.6 * widths.card)
+  const common = within(inside.common, Math.max(main.width, 2.2 * widths.card))
+  const note = omitted > 0 ? mapText("morePods", { count: omitted }) : unit.pods.length === 0 ? mapText("noPods") : ""
+  const noteBlock = fittedBlock(sheet, { id: `note:${unit.key}`, frame: "none", rows: [detailRow(sheet, note)] }, room)
+  return stacked([main, noteBlock, common], sheet.density.gap)
+}
+
+export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options: OpenOptions): Block {
+  const { density } = sheet
+  const { widths, effort, trouble, spoken } = options
+  const { key, object } = inside.unit
+  const padding = Math.min(10, density.padX)
+  const room = widths.open - 2 * padding
+  const body = bodyOf(sheet, facts, inside, options, room)
+  const appearance = facts.appearances.get(key)
+  if (object.role === "pod" || !appearance) return body
+
+  const heading = headingOf(sheet, facts, appearance, spoken)
+  const headingWidth = Math.min(
+    room,
+    sheet.naturalWidth({ ...heading, rows: heading.rows.slice(0, 1) }),
+    2 * widths.card,
+  )
+  // The frame keeps its size while one Pod replaces another, so that the cards around it stay.
+  const name = `${key} in ${widths.card} ${effort}`
+  const width = sheet.holdLoosely(`${name} width`, Math.max(body.width, headingWidth))
+  const top = density.padY + sheet.holdLoosely(`${name} heading`, sheet.heightOf(heading, width)) + 4
+  const marks = present<Mark>(trouble && (trouble.role === "cause" ? "alert" : "affected"))
+  return {
+    width: width + 2 * padding,
+    height: top + sheet.hold(`${name} height`, body.height) + padding,
+    place(rect, parent) {
+      sheet.group(key, rect, { frame: "group", marks }, parent)
+      sheet.place(heading, { x: rect.x + padding, y: rect.y + density.padY, width }, key)
+      return body.place({ ...body, x: rect.x + padding, y: rect.y + top }, key)
+    },
+  }
+}

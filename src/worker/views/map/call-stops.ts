@@ -1,0 +1,74 @@
+// Where a call would stop now, by the gates of its path, and whose card that is to be shown on.
+import { baseName } from "../../../core/base/base-name.ts"
+import { dnsService, serviceAt, type Service } from "../../../teaching/diagnosis/facts/pods.ts"
+import type { Values } from "../../../teaching/diagnosis/phrases.ts"
+import { callGates, connectionGates } from "../../../teaching/path/call-track.ts"
+import type { Gate } from "../../../teaching/path/contract.ts"
+import type { Trouble } from "../../protocol/map.ts"
+import { serviceKeyOf } from "../calls/workloads.ts"
+import type { FoundCall } from "./manifest-calls.ts"
+import type { System } from "./system.ts"
+
+export interface CallStop {
+  /** Undefined if the callee has no ready Pod, which its own card explains. */
+  readonly trouble: Omit<Trouble, "role"> | undefined
+  /** Set if it ends by itself, as while the callee starts. */
+  readonly isWaiting: boolean
+  readonly policies?: string
+}
+
+const namedService = ({ stated, to = "" }: FoundCall, { ctx }: System): Service | undefined =>
+  serviceAt(ctx, stated ? (stated.service ? serviceKeyOf(stated.service) : "") : to)
+
+function gatesOf(call: FoundCall, system: System): readonly Gate[] {
+  const { client, stated } = call
+  const service = namedService(call, system)
+  if (!client || service?.spec?.type === "ExternalName") return []
+  if (!stated) return service ? connectionGates(client, service, undefined, system.ctx) : []
+  const gates = callGates(client, stated, service, system.ctx)
+  // With port 0, the name is only looked up.
+  return stated.targets[0].port === 0 ? gates.slice(0, 1) : gates
+}
+
+const valuesOf = ({ sentences }: Gate): Values => sentences.findLast((each) => typeof each === "object")?.about ?? {}
+
+/** Undefined if nothing that is known would stop it. */
+export function stopOf(call: FoundCall, system: System): CallStop | undefined {
+  const gate = gatesOf(call, system).find(({ state }) => state === "stopped" || state === "waiting")
+  if (!gate) return undefined
+  const isWaiting = gate.state === "waiting"
+  if (gate.name === "pods") return { trouble: undefined, isWaiting }
+  const { from, to = "", source, stated } = call
+  const callee = system.cardOf(to)
+  const about = { caller: baseName(from), callee: baseName(callee), host: stated?.targets[0].host ?? baseName(to) }
+  const { sentences, cause, evidence } = gate
+  const onCaller = { key: from, about, field: source?.field }
+  const onCallee = { key: callee, about, field: evidence?.field }
+  const stop = (trouble: CallStop["trouble"]): CallStop => ({ trouble, isWaiting })
+
+  if (cause?.subject.startsWith("networkpolicies/")) {
+    const [, namespace = "", name = ""] = cause.subject.split("/")
+    const { context, policies = name } = valuesOf(gate)
+    const trouble = {
+      key: context === "ingress" && gate.name !== "name" ? callee : from,
+      say: gate.name === "name" ? "dnsPolicy" : "policy",
+      about: { ...about, policies },
+      field: { kind: "NetworkPolicy", name, namespace, path: "spec" },
+    } as const
+    return { trouble, isWaiting, policies: String(policies) }
+  }
+  if (cause?.subject === dnsService) return stop({ key: dnsService, say: "dnsDown", about })
+  if (gate.name === "name" && !cause) {
+    if (!to.startsWith("services/")) return stop({ ...onCallee, say: "noService", field: undefined })
+    const meant = system.index.all.get(to)?.metadata
+    if (!meant) return stop({ ...onCaller, say: "unknownName" })
+    const isNeighbour = meant.namespace === call.client?.metadata.namespace
+    const name = isNeighbour ? meant.name : `${meant.name}.${meant.namespace}`
+    return stop({ ...onCaller, say: "wrongName", about: { ...about, meant: name } })
+  }
+  const { port, ports } = valuesOf(gate)
+  if (gate.name === "service" && port !== undefined && ports !== undefined)
+    return stop({ ...onCaller, say: "wrongPort", about: { ...about, port, ports } })
+  if (gate.name === "port" || gate.name === "service") return stop({ ...onCallee, say: "portClosed", sentences })
+  return stop({ ...onCaller, say: "unreachable", sentences, field: evidence?.field })
+}

@@ -1,0 +1,122 @@
+// Tells the cause of a failure from what fails because of it.
+//
+// A call fails if a gate of its path stops it, if its callee passes on the failure of a needed call, or if its real
+// requests are seen to fail. A card with a failing call is affected. The cause is where the chain ends: at the card
+// that a stop belongs to, or else at the last card whose answers fail although its own calls work.
+import { baseName } from "../../../core/base/base-name.ts"
+import { isServing } from "../../../teaching/diagnosis/facts/pods.ts"
+import { arrowId, type MapCall, type SystemMap, type Trouble } from "../../protocol/map.ts"
+import type { Failing } from "./call-meter.ts"
+import { stopOf, type CallStop } from "./call-stops.ts"
+import type { FoundCall } from "./manifest-calls.ts"
+import { hasNoEndpoints, troubleOfCallee, troubleOfWorkload, troublesOfOthers } from "./own-troubles.ts"
+import type { System } from "./system.ts"
+
+export interface Health extends Pick<SystemMap, "troubles" | "failingSources"> {
+  /** By the ID of the call. */
+  readonly failures: ReadonlyMap<string, Pick<MapCall, "failure" | "policies">>
+}
+
+interface Evidence {
+  /** The arrows whose real requests fail. */
+  readonly failing: readonly Failing[]
+  /** Whether the gates of the calls' paths may be used. */
+  readonly withGates: boolean
+}
+
+interface Link {
+  readonly call: FoundCall
+  readonly callee: string
+  readonly stop: CallStop | undefined
+  readonly seen: Failing | undefined
+}
+
+function linksOf(calls: readonly FoundCall[], system: System, { failing, withGates }: Evidence): readonly Link[] {
+  const seenFailing = new Map(failing.map((each) => [arrowId(each.from, each.to), each]))
+  return calls.flatMap((call): Link | [] => {
+    const { from, to, kind, client, stated } = call
+    // Before profile 7 there is no directory, and stand-ins call nothing.
+    const isMade = kind !== "unused" && kind !== "outside" && (system.ctx.directory || !stated?.isByStandIn)
+    if (to === undefined || !client || !isMade || (kind === "start" && isServing(client))) return []
+    const callee = system.cardOf(to)
+    const seen = seenFailing.get(arrowId(from, callee))
+    const withoutGates = hasNoEndpoints(to, system) && seen ? { trouble: undefined, isWaiting: false } : undefined
+    const stop = withGates ? stopOf(call, system) : withoutGates
+    // While a system starts, nothing counts as failing until a request does.
+    return { call, callee, stop: stop?.isWaiting && !seen ? undefined : stop, seen }
+  })
+}
+
+/** A connection that was only seen may have been a test by hand, which is often meant to fail. */
+const isNeeded = ({ call: { kind, from }, seen }: Link): boolean =>
+  kind === "needed" || kind === "start" || (kind === "seen" && seen !== undefined && !from.startsWith("pods/"))
+
+/** A stand-in answers HTTP with an error if one of its needed calls fails. A simulated program has its own rules. */
+function failingLinks(links: readonly Link[]): ReadonlySet<Link> {
+  const failing = new Set(links.filter(({ stop, seen }) => stop ?? seen))
+  for (const { call } of failing)
+    if (call.kind === "needed" && call.stated?.isByStandIn)
+      for (const link of links)
+        if (link.callee === call.from && link.call.stated?.protocol !== "connection") failing.add(link)
+  return failing
+}
+
+const rolePrecedence: readonly Trouble["role"][] = ["cause", "suspect", "affected"]
+
+export function healthOf(calls: readonly FoundCall[], system: System, evidence: Evidence): Health {
+  const failing = [...failingLinks(linksOf(calls, system, evidence))]
+  const needed = failing.filter(isNeeded)
+  const troubles = new Map<string, Trouble>()
+  const add = (trouble: Trouble | undefined): void => {
+    const known = trouble && troubles.get(trouble.key)
+    if (trouble && (!known || rolePrecedence.indexOf(trouble.role) < rolePrecedence.indexOf(known.role)))
+      troubles.set(trouble.key, trouble)
+  }
+
+  // A Pod that waits for its callee, or exits without it, is not the cause.
+  const waitsForCallee = (key: string): boolean =>
+    needed.some(({ call }) => call.from === key && (call.kind === "start" || !call.stated?.isByStandIn))
+  for (const { key } of system.workloads) if (!waitsForCallee(key)) add(troubleOfWorkload(key, system))
+  for (const trouble of troublesOfOthers(system)) add(trouble)
+  for (const { call, stop } of needed) {
+    const isSuspect = call.isDoubtful === true && stop?.trouble?.key === call.from
+    if (stop?.trouble) add({ ...stop.trouble, role: isSuspect || stop.isWaiting ? "suspect" : "cause" })
+  }
+  const callers = new Set(needed.map(({ call }) => call.from))
+  const explain = (key: string, isDown: boolean, seen: Failing | undefined): void => {
+    const [about, object] = [{ name: baseName(key) }, system.drawn.get(key)]
+    if (troubles.has(key) || callers.has(key) || !object) return
+    if (isDown) add(troubleOfCallee(key, system))
+    else if (seen) add({ key, role: "cause", say: seen.failure === "error" ? "errors" : "silent", about })
+  }
+  for (const { callee, stop, seen } of needed) if (!stop?.trouble) explain(callee, stop !== undefined, seen)
+  const sources = evidence.failing.filter(({ from }) => !from.includes("/"))
+  for (const seen of sources) {
+    const services = Object.keys(system.backends).filter((service) => system.cardOf(service) === seen.to)
+    explain(seen.to, services.length > 0 && services.every((service) => hasNoEndpoints(service, system)), seen)
+  }
+  for (const { call, callee } of needed) {
+    const about = { name: baseName(call.from), callee: baseName(callee) }
+    add({ key: call.from, role: "affected", say: call.kind === "start" ? "waits" : "callsFail", about })
+  }
+
+  // The cards that the visitors' failing requests pass, nearest first.
+  const reached = new Set(sources.filter(({ from }) => from.startsWith("users")).map(({ to }) => to))
+  for (const key of reached)
+    for (const { call, callee, stop } of needed) if (call.from === key) reached.add(stop?.trouble?.key ?? callee)
+  const rank = ({ key, role }: Trouble): number =>
+    role === "affected" ? 4 : (reached.has(key) ? 0 : 2) + Number(role === "suspect")
+  const failureOf = ({ stop, callee, seen }: Link): MapCall["failure"] =>
+    stop?.policies ? "blocked" : (stop ?? (seen && !callers.has(callee))) ? "stops" : "passes"
+  return {
+    troubles: [...troubles.values()]
+      .map((trouble): Trouble => (reached.has(trouble.key) ? { ...trouble, reachesVisitors: true } : trouble))
+      .toSorted((a, b) => rank(a) - rank(b)),
+    failingSources: sources.map(({ from, to }) => ({ source: from, card: to })),
+    failures: new Map(
+      failing.map((link) => [link.call.id, { failure: failureOf(link), policies: link.stop?.policies }]),
+    ),
+  }
+}
+
+export const noHealth: Health = { troubles: [], failingSources: [], failures: new Map() }

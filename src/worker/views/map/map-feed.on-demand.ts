@@ -1,0 +1,1 @@
+export { createMapFeed } from "./map-feed.ts"
