@@ -4,7 +4,7 @@ import { describe, expect, it } from "vitest"
 import type { JsonObject } from "../../src/core/base/json.ts"
 import { checkDraft } from "../../src/worker/session/check-draft.ts"
 import { goalKindNames, type GoalKind } from "../../src/ui/instructor/builder/goal-kinds.ts"
-import { editYaml, type Edit } from "../../src/ui/tools/editor/yaml-edit.ts"
+import { editYaml, type Edit } from "../../src/ui/instructor/builder/yaml-edit.ts"
 import { edited, start, withGoal, withStep } from "../support/builder-drafts.ts"
 
 const run = (line: string): JsonObject => ({ do: { run: line } })

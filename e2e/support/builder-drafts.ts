@@ -7,7 +7,7 @@ import { emptyDraft } from "../../src/ui/instructor/builder/draft-store.ts"
 import type { GoalKind } from "../../src/ui/instructor/builder/goal-kinds.ts"
 import { inventoryOf } from "../../src/ui/instructor/builder/inventory.ts"
 import { objectOf, under } from "../../src/ui/instructor/builder/spec.ts"
-import { editYaml, readYaml, type Edit } from "../../src/ui/tools/editor/yaml-edit.ts"
+import { editYaml, readYaml, type Edit } from "../../src/ui/instructor/builder/yaml-edit.ts"
 
 const web = readFileSync(new URL("../../lessons/examples/web.yaml", import.meta.url), "utf8")
 const inventory = inventoryOf([web])

@@ -41,7 +41,7 @@ export function isLinkDamaged(): boolean {
 async function openLinked({ source, isCopy }: LinkedExperiment): Promise<Destination> {
   const { [source.file]: text = "", ...files } = source.files
   if (!isCopy) {
-    const { readYaml } = await import("../../tools/editor/yaml-edit.ts")
+    const { readYaml } = await import("../../instructor/builder/yaml-edit.ts")
     const title = textAt(readYaml(text), "spec", "title")
     return { type: "page", page: { name: "figure", title } }
   }

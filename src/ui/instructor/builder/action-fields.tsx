@@ -6,7 +6,7 @@ import { asOptions, NumberField, SelectField, TextField } from "../../widgets/fo
 import { t } from "./builder-text.ts"
 import type { ModelProps } from "./model.ts"
 import { itemsOf, namesOf } from "./spec.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 import { ApplyFields } from "./apply-fields.tsx"
 
 interface Props {

@@ -11,7 +11,7 @@ import {
   type Workload,
 } from "./inventory.ts"
 import { appended, itemsOf, listOf, namesOf, slugOf, startOf, uniqueName } from "./spec.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 
 /** The edit that installs the controllers which these destinations need, if any is missing. */
 export function addonEdits(spec: JsonObject, destinations: readonly Destination[]): readonly Edit[] {

@@ -11,7 +11,7 @@ import { t } from "./builder-text.ts"
 import { deleteDraft, newDraft, openDraft, storedDrafts, useDraftStore } from "./draft-store.ts"
 import { draftIn, draftName } from "./sources.ts"
 import { openTab, showNotice } from "./view-store.ts"
-import { readYaml } from "../../tools/editor/yaml-edit.ts"
+import { readYaml } from "./yaml-edit.ts"
 
 const inputId = "builder-files"
 

@@ -2,7 +2,7 @@
 // needs no marker and stays the only saved form.
 import { equalJson, isObject, type Json, type JsonObject } from "../../../core/base/json.ts"
 import { valueAt } from "../../../core/base/json-path.ts"
-import type { Edit, Path } from "../../tools/editor/yaml-edit.ts"
+import type { Edit, Path } from "./yaml-edit.ts"
 import { itemsOf, listOf } from "./spec.ts"
 
 const valueNames = [

@@ -5,7 +5,7 @@ import type { OptionalAddonName } from "../../../core/base/addons.ts"
 import type { Files } from "../../../teaching/lessons/contract.ts"
 import { manifestOf, objectsIn, type Inventory } from "./inventory.ts"
 import { appended, itemsOf, listOf, namesOf, objectOf, uniqueName } from "./spec.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 
 function withAddon(spec: JsonObject, name: OptionalAddonName): readonly Edit[] {
   const listed = listOf(objectOf(spec["cluster"])["addons"])

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest"
 import { openCatalogue } from "../../../messages/catalogue.ts"
 import { inspectDraft } from "../../../worker/session/inspect-draft.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 
 openCatalogue()
 const { emptyDraft } = await import("./draft-store.ts")

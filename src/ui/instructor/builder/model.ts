@@ -8,7 +8,7 @@ import type { FaultTargets } from "../../learning/scenario/fault-fields.tsx"
 import { useDraftStore } from "./draft-store.ts"
 import { inventoryOf, manifestTexts, qualified, type Inventory } from "./inventory.ts"
 import { itemsOf, objectOf } from "./spec.ts"
-import { readYaml } from "../../tools/editor/yaml-edit.ts"
+import { readYaml } from "./yaml-edit.ts"
 
 export interface Model {
   readonly draft: DraftFiles

@@ -4,7 +4,7 @@ import { text, textAt } from "../../../core/base/json-path.ts"
 import { stepAddition } from "./additions.ts"
 import type { Workload } from "./inventory.ts"
 import { durationText, itemsOf, objectOf, references, secondsOf, startOf } from "./spec.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 
 export interface Release {
   /** "deployment/web". */

@@ -9,7 +9,7 @@ import { obstacleOf, type ModelProps } from "./model.ts"
 import { AddButton, RemoveButton, Section } from "./parts.tsx"
 import { recordSolution } from "./runs.ts"
 import { durationText, editFile, itemsOf, namesOf, objectOf, secondsOf, under, uniqueName } from "./spec.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 import { Button, ButtonRow } from "../../widgets/button.tsx"
 
 /** The end of a Deployment's Pod's name. Generated parts have no vowels. */

@@ -4,7 +4,7 @@ import { isObject, type Json, type JsonObject } from "../../../core/base/json.ts
 import { text, textAt } from "../../../core/base/json-path.ts"
 import type { DraftFiles } from "../../../worker/protocol/builder.ts"
 import { changeDraft, draftStore } from "./draft-store.ts"
-import { editYaml, readYaml, type Edit, type Path } from "../../tools/editor/yaml-edit.ts"
+import { editYaml, readYaml, type Edit, type Path } from "./yaml-edit.ts"
 import { showEdit } from "./view-store.ts"
 
 export const objectOf = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})

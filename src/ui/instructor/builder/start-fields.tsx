@@ -8,7 +8,7 @@ import type { Model, ModelProps } from "./model.ts"
 import { moveEdits } from "./release.ts"
 import { durationText, editSpec, itemsOf, namesOf, startOf } from "./spec.ts"
 import { expressionOf, readCondition, startConditions, type StartCondition } from "./start-conditions.ts"
-import type { Edit } from "../../tools/editor/yaml-edit.ts"
+import type { Edit } from "./yaml-edit.ts"
 
 const triggers = ["at", "after", "when"] as const
 const defaultStartSeconds = 30

@@ -6,7 +6,7 @@ import { t } from "./builder-text.ts"
 import type { Model, ModelProps } from "./model.ts"
 import { AddButton, RemoveButton, Section } from "./parts.tsx"
 import { appended, durationText, editFile, editSpec, itemsOf, slugOf } from "./spec.ts"
-import { readYaml, type Edit } from "../../tools/editor/yaml-edit.ts"
+import { readYaml, type Edit } from "./yaml-edit.ts"
 
 const nameFor = (title: string): string => slugOf(title) || "untitled"
 

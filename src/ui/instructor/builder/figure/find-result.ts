@@ -6,7 +6,7 @@ import { experimentLimits, type Comparison, type ExperimentSource } from "../../
 import { inventoryOf, manifestTexts } from "../inventory.ts"
 import { experimentSourceOf } from "../sources.ts"
 import { durationText, itemsOf, objectOf, secondsOf, specOf, withSpecEdits } from "../spec.ts"
-import type { Edit } from "../../../tools/editor/yaml-edit.ts"
+import type { Edit } from "../yaml-edit.ts"
 import { leadingReadoutOf, readoutOf, rowOf } from "./difference-offers.ts"
 import { podsRow } from "./offers.ts"
 import { usualSeconds } from "./sliders.ts"

@@ -3,7 +3,7 @@ import { text } from "../../../../core/base/json-path.ts"
 import type { Json, JsonObject } from "../../../../core/base/json.ts"
 import type { Difference } from "../../../../worker/protocol/experiment.ts"
 import { itemsOf, objectOf } from "../spec.ts"
-import type { Edit } from "../../../tools/editor/yaml-edit.ts"
+import type { Edit } from "../yaml-edit.ts"
 import { goalsOf, readoutOf } from "./difference-offers.ts"
 import { isWrittenBy, limitOf, measuresTheSame, type GoalOffer, type Labelled } from "./offers.ts"
 

@@ -10,7 +10,7 @@ import { editCopyLink } from "../../../navigation/scenario-link-data.ts"
 import { emptyDraft } from "../draft-store.ts"
 import { manifestTexts, objectsIn } from "../inventory.ts"
 import { objectOf } from "../spec.ts"
-import { readYaml } from "../../../tools/editor/yaml-edit.ts"
+import { readYaml } from "../yaml-edit.ts"
 import { drillEdits, valuesIn, rangeAround, withoutSetting, withManifestText, withSlider, withUnit } from "./sliders.ts"
 
 const manifest = `apiVersion: v1

@@ -6,7 +6,7 @@ import type { DraftFiles } from "../../../../worker/protocol/builder.ts"
 import { isHiddenInDrill } from "../additions.ts"
 import { firstValueOf, masked, settingsOf, usesSetting, withValue } from "../placeholders.ts"
 import { durationText, itemsOf, listOf, objectOf, secondsOf, specOf, withSpecEdits } from "../spec.ts"
-import type { Edit } from "../../../tools/editor/yaml-edit.ts"
+import type { Edit } from "../yaml-edit.ts"
 import { choicesFor } from "./known-choices.ts"
 
 export interface ManifestValue {
