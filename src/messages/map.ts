@@ -4,7 +4,7 @@ export const systemMap = {
   namespace: "Namespace {{name}}",
   workloads_one: "1 workload",
   workloads_other: "{{count}} workloads",
-  noPods: "No Pods",
+  noPods: "{{name}} has no Pods",
   morePods_one: "1 more Pod is not drawn",
   morePods_other: "{{count}} more Pods are not drawn",
   send: "Send visitors",

@@ -4,6 +4,10 @@ import type { Values, Words } from "../../teaching/diagnosis/phrases.ts"
 import type { Fact } from "./diagram.ts"
 import type { Field } from "./path.ts"
 
+export { callKinds, type CallKind } from "../../core/api/calls/contract.ts"
+export { callsVariable } from "../../core/api/calls/stated-calls.ts"
+export { quoted } from "../../machine/shell/quote.ts"
+
 export interface SystemMap {
   readonly workloads: readonly MapWorkload[]
   /** By the key of a Service, the workloads behind it. They stay while they have no Pods, or the selector is wrong. */

@@ -5,7 +5,7 @@ import type { Appearance } from "./cards/appearance.ts"
 import type { Link } from "./layout/router.ts"
 import { centre, type Rect } from "./rect.ts"
 
-/** More lines than this cannot be followed by eye. */
+/** More lines than this cannot be followed by eye here. The map has them all. */
 const permanentMax = 4
 const linksMax = 16
 
@@ -37,7 +37,7 @@ export function callLinks(t: Text, { graph, appearances }: Facts, rects: Readonl
   const calls = [...groupBy(ranked, ({ from, to }) => `${endOf(from)} ${endOf(to)}`).values()].flatMap(
     ([first]) => first ?? [],
   )
-  return calls.slice(0, linksMax).map(({ from, to, isFailing, isBlocked }, i) => ({
+  return calls.slice(0, linksMax).map(({ from, to, isFailing, isBlocked }) => ({
     from,
     to,
     state: isFailing ? "broken" : "active",
@@ -45,6 +45,6 @@ export function callLinks(t: Text, { graph, appearances }: Facts, rects: Readonl
     label: t(isBlocked ? "views>call>blockedLabel" : "views>call>label"),
     isBlocked,
     purpose: "call",
-    isOnDemand: calls.length > permanentMax && !(isFailing && i < permanentMax),
+    isOnDemand: calls.length > permanentMax,
   }))
 }

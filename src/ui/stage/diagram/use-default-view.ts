@@ -1,4 +1,5 @@
 import { useEffect } from "react"
+import { follow } from "../../cluster/engine/connection.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
@@ -17,6 +18,10 @@ export function useMapForLargeSystems(): void {
       (diagram.graph?.objects ?? []).filter(({ role }) => role === "workload").length > clusterWorkloadsMax,
   )
   useEffect(() => {
-    if (!isChosen) showDefaultView(isLarge && !isDirected && !isLesson ? "application" : "cluster")
+    if (isChosen) return
+    const opensMap = isLarge && !isDirected && !isLesson
+    showDefaultView(opensMap ? "application" : "cluster")
+    // The command that made the system large runs in slow motion, for messages that the map does not draw.
+    if (opensMap) follow(false)
   }, [isChosen, isLarge, isDirected, isLesson])
 }

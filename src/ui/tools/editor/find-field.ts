@@ -37,7 +37,10 @@ function sources(): readonly Source[] {
       showTab("editor")
     },
   })
-  const files = [...world.getState().files].filter(([path]) => /\.ya?ml$/.test(path))
+  // A file that is open has its tab's lines, whatever is saved.
+  const files = [...world.getState().files].filter(
+    ([path]) => /\.ya?ml$/.test(path) && !tabs.some((tab) => tab.path === path),
+  )
   return [
     ...stagedEditors().map(({ name, store, open }) => ({ file: name, text: store.getState().text, store, show: open })),
     ...(isPlaceholder(scratch) && applied?.text !== scratch ? [] : [inEditor(undefined, scratch)]),

@@ -10,7 +10,9 @@ export type WireEdge = Edge<{ readonly wire: Wire; readonly isFaded: boolean }, 
 const dashes = { solid: undefined, dashed: "5 4", dotted: "0.1 4", inactive: "3 4" } as const
 const crossRadius = 7
 
-function colourOf({ purpose, state, colour }: Wire): string {
+function colourOf({ purpose, state, colour, emphasis }: Wire): string {
+  // Opacity would darken a trunk that several wires share.
+  if (emphasis === "faint") return "color-mix(in srgb, var(--line-strong) 40%, var(--canvas))"
   if (state === "broken") return "var(--problem)"
   return ((state === "active" || purpose === "control") && colour) || "var(--line-strong)"
 }
@@ -65,7 +67,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       data-to={to}
       data-state={state}
       data-purpose={purpose}
-      opacity={emphasis === "faint" ? 0.35 : data.isFaded && !emphasis ? 0.45 : 1}
+      opacity={data.isFaded && !emphasis ? 0.45 : 1}
       pointerEvents="none"
     >
       {isTunnel && <path d={pathOf(data.wire)} fill="none" stroke={colour} strokeOpacity="0.25" strokeWidth="16" />}

@@ -191,7 +191,11 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
     description: sentences(appearance.description, factSentences(sheet, object), readingSentences(t, object.readings)),
     rows: [
       row(
-        phrase(...tags, ...titleOf(sheet, { ...object, kind }, { showsKind, showsNamespace }).spans),
+        phrase(
+          ...tags,
+          ...titleOf(sheet, { ...object, kind }, { showsKind, showsNamespace }).spans,
+          object.isExposed && !showsDetail && icon("internet", 14),
+        ),
         phrase(version),
         atEnd(stateOf(sheet, appearance, state)),
       ),

@@ -8,6 +8,7 @@ import { useIsLarge } from "../request.ts"
 import { JourneyLayer } from "../visits/journey-layer.tsx"
 import { clusterSubject } from "./layout.ts"
 import { useClusterFacts } from "./use-facts.ts"
+import { useOpenNode } from "./use-open-node.ts"
 
 const Overview = lazyComponent(async () => (await import("../overview/overview.tsx")).Overview, {
   placeholder: "views>loading",
@@ -28,7 +29,8 @@ export function ClusterView(): ReactNode {
 
 function Cards(): ReactNode {
   const facts = useClusterFacts()
-  const subject = useMemo(() => clusterSubject(facts), [facts])
+  const openNode = useOpenNode()
+  const subject = useMemo(() => clusterSubject({ ...facts, openNode }), [facts, openNode])
   if (facts.hosts.length === 0) return null
   return (
     <Canvas subject={subject}>

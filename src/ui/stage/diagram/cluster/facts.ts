@@ -2,6 +2,8 @@ import type { EtcdView, ObjectGraph, Role } from "../../../../worker/protocol/di
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Appearance } from "../cards/appearance.ts"
+import type { Block } from "../layout/block.ts"
+import type { Sheet } from "../layout/sheet.ts"
 
 /** What the Cluster view is laid out from. */
 export interface ClusterFacts {
@@ -14,6 +16,8 @@ export interface ClusterFacts {
   readonly visits: Visits
   /** The keys that a lesson names. Their cards are never dropped for space. */
   readonly named: readonly string[]
+  /** Draws the node whose card is open, at this width. Its code loads only then. */
+  readonly openNode?: { readonly name: string; readonly blockOf: (sheet: Sheet, width: number) => Block } | undefined
   /** Set for a large cluster, whose Pods are squares on a canvas. The graph then has no Pods. */
   readonly overview?: PodCounts | undefined
 }

@@ -60,7 +60,8 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   const tagged = withTags(facts)
   return {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
-    key: overview ? "overview" : "cards",
+    key: overview ? "overview" : `cards ${facts.openNode?.name}`,
+    keptInView: facts.openNode ? [`${facts.openNode.name}:disk`, facts.openNode.name] : [],
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
     links: (t, rects) => [...attachmentLinks(t, facts, rects), ...callLinks(t, facts, rects)],
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
@@ -85,7 +86,7 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
     ? before
     : Math.max(0, Math.min(extraGapMax, Math.floor((sheet.pane.height - heightWith(0)) / 8)))
   const size = placeRows(sheet, facts, flow, sheet.remember("extra gap", extraGap))
-  return { ...size, wires: [...requestWires(sheet, facts, flow), ...startWires(sheet, facts)] }
+  return { ...size, wires: [...requestWires(sheet, facts, flow), ...startWires(sheet, facts), ...sheet.wires] }
 }
 
 const widthOf = ({ pane }: Sheet, { overview }: ClusterFacts): number =>

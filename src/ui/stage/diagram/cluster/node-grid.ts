@@ -103,8 +103,10 @@ function podColumnsOf(sheet: Sheet, facts: ClusterFacts, nodes: readonly string[
 /** The worker nodes with their Pods. They share the height that `area` has to spare. Returns the height. */
 export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headroom: number): number {
   const { gap } = sheet.density
-  const workers = workersOf(facts)
-  const columns = nodeColumns(workers, area.width + 2 * sheet.density.margin)
+  const open = facts.openNode?.blockOf(sheet, area.width)
+  const all = workersOf(facts)
+  const workers = all.filter(({ host }) => host.name !== facts.openNode?.name)
+  const columns = nodeColumns(all, area.width + 2 * sheet.density.margin)
   const rowCount = Math.ceil(workers.length / columns)
   const width = Math.floor((area.width + gap) / columns - gap)
   const gutter = gutterOf(sheet, facts, width)
@@ -119,7 +121,7 @@ export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headro
       ),
     ),
   )
-  const heights = rowHeights(sheet, needs, area.height - gap * (rowCount - 1))
+  const heights = rowHeights(sheet, needs, area.height - gap * (rowCount - 1) - (open ? open.height + gap : 0))
   let y = area.y
   for (const [index, cells] of rows.entries()) {
     const height = heights[index] ?? 0
@@ -127,7 +129,9 @@ export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headro
       placeNode(sheet, facts, worker, { x: area.x + i * (width + gap), y, width, height }, style)
     y += height + gap
   }
-  return Math.max(0, y - gap - area.y)
+  // An open node takes a whole row.
+  if (open) sheet.wires.push(...open.place({ ...open, x: area.x, y }, undefined))
+  return Math.max(0, y + (open?.height ?? -gap) - area.y)
 }
 
 /** Rows keep their heights, so that a new Pod uses the room in its own node. The lowest rows give way first. */
@@ -154,8 +158,9 @@ function placeNode(sheet: Sheet, facts: ClusterFacts, worker: Worker, rect: Rect
   const pods = placePods(sheet, facts, worker, { ...inner, y }, podColumns)
   // A narrow node lets its heading start below the wires.
   const head = inner.width < 170 ? { x: rect.x + padding, width: rect.width - padding - 2 } : inner
+  const disclosure = host.unobserved || worker.isRemoved ? undefined : ("closed" as const)
   const sections = [
-    { card: nodeHeading(sheet, worker, head.width), area: head },
+    { card: { ...nodeHeading(sheet, worker, head.width), disclosure }, area: head },
     { card: meterCard(sheet, facts, host.name, style.meters, inner.width), area: inner },
     { card: nodeFooter(sheet, worker, staleNote(sheet, facts, worker)), area: inner },
   ]

@@ -91,7 +91,7 @@ export function requestWires(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
     const start = isBand ? { x: descent[0]?.x ?? 0, y: bottomOf(from).y } : bottomOf(from)
     return {
       ...wire,
-      points: [start, ...descent],
+      points: [start, ...(isBand ? [] : detour(sheet, start, descent[0] ?? start)), ...descent],
       colour: senders.length > 1 || isTagged ? facts.appearances.get(link.from)?.colour : undefined,
       isOnDemand: !keepsWires(link.from) || to.y >= controlTop,
     }

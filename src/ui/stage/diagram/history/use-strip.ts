@@ -13,7 +13,9 @@ export function useShowsStrip(): boolean {
   const isAllowed = useIsHistoryAllowed()
   const isRequested = useWorld(({ policy, scenarioRun, traffic, now, end, diagram: { history } }) => {
     if (policy.level === "Commands") return false
-    const isAuto = (mode === "auto" || (mode === undefined && !scenarioRun?.isOfLesson)) && cardViews.includes(view)
+    // The map names the failure itself, and its cards would move to make room.
+    const isDefault = mode === undefined && !scenarioRun?.isOfLesson && view !== "application"
+    const isAuto = (mode === "auto" || isDefault) && cardViews.includes(view)
     // The strip stays after a rewind to before the failures, or else the track's scale would change under the pointer.
     const failsLater = now < end && history?.type === "kept" && history.history.traffic.some(({ failed }) => failed > 0)
     return mode === "shown" || (isAuto && (failsLater || [...traffic.values()].some(({ failed }) => failed > 0)))

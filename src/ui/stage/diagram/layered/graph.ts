@@ -41,6 +41,9 @@ export function componentsOf<L extends GraphLink>(graph: Graph<L>): readonly Gra
   for (const { from, to } of links) join(from, to)
   for (const [area, members] of groupBy(nodes, (node) => node.area ?? ""))
     if (area !== "") for (const { id } of members) join(members[0]?.id ?? id, id)
+  // Entrances share the first rank. Side by side, one way in would seem to lead on to the next.
+  const entrances = nodes.filter(({ isEntrance }) => isEntrance)
+  for (const { id } of entrances) join(entrances[0]?.id ?? id, id)
   const linksOf = groupBy(links, ({ from }) => rootOf(from))
   return [...groupBy(nodes, ({ id }) => rootOf(id))].map(([root, own]) => ({
     ...graph,

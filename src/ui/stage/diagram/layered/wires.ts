@@ -26,7 +26,7 @@ interface Scene {
 
 /** A line meets a card no nearer than this to a corner. */
 const cornerGap = 9
-const pitchMax = { horizontal: 9, vertical: 16 }
+const pitchMax = { horizontal: 9, vertical: 16, besideBar: 20 }
 /** A card inside a frame that is no further in than this has nothing before it. */
 const insetMax = 16
 /** A line runs straight for this long at its ends, so that its arrowhead or cross lies on it. */
@@ -74,10 +74,11 @@ export function wiresOf(
       [...groupBy(lines, (line) => String(cardId(line))).values()].flatMap((own) => {
         const keyOf = (line: Line): string => `${next(line).centre} ${line.isForward}`
         const keys = [...new Set(own.toSorted((a, b) => next(a).centre - next(b).centre).map(keyOf))]
+        const hasBar = own.some(({ link }) => link.wire.isBlocked)
         return own.map((line) => {
           const { centre, size } = card(line)
           const pitch = Math.min(
-            pitchMax[isVertical ? "vertical" : "horizontal"],
+            pitchMax[hasBar ? "besideBar" : isVertical ? "vertical" : "horizontal"],
             Math.max(0, size - 2 * cornerGap) / Math.max(1, keys.length - 1),
           )
           return [line, Math.round(centre + (keys.indexOf(keyOf(line)) - (keys.length - 1) / 2) * pitch)] as const

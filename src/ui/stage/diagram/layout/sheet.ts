@@ -5,6 +5,7 @@ import type { Rect, Size } from "../rect.ts"
 import type { Card } from "./content.ts"
 import type { Density } from "./density.ts"
 import { lineHeightOf, phraseGap, rowWidth, spanWidth, typeset, type Line } from "./typeset.ts"
+import type { Wire } from "./wire.ts"
 
 export interface Padding {
   readonly left: number
@@ -35,6 +36,8 @@ export interface SheetOptions {
   readonly previous: Memory
   /** How many more Pods should fit into each node without moving anything. */
   readonly reserve: number
+  /** Whether the view is the inside of an open card. */
+  readonly isInset?: boolean
 }
 
 export const groupId = (subject: string): string => `group:${subject}`
@@ -51,13 +54,17 @@ export class Sheet {
   readonly display: Display
   readonly density: Density
   readonly reserve: number
+  readonly isInset: boolean
   readonly boxes: Box[] = []
   /** Where wires and messages start and end, by id. A group's rectangle replaces that of its heading. */
   readonly rects = new Map<string, Rect>()
+  /** Those inside open cards, which are drawn with the view's own. */
+  readonly wires: Wire[] = []
   readonly memory = new Map<string, number>()
   readonly #previous: Memory
 
-  constructor({ t, pane, display, density, previous, reserve }: SheetOptions) {
+  constructor({ t, pane, display, density, previous, reserve, isInset = false }: SheetOptions) {
+    this.isInset = isInset
     this.t = t
     this.pane = pane
     this.display = display
@@ -187,12 +194,13 @@ export class Sheet {
       density: { ...density, margin: 0 },
       reserve: 0,
       previous: new Map(),
+      isInset: true,
     })
   }
 
   /** The height that `draw` needs, without placing anything. */
   measure(draw: (sheet: Sheet) => number): number {
-    const { t, pane, display, density, reserve } = this
-    return draw(new Sheet({ t, pane, display, density, reserve, previous: this.#previous }))
+    const { t, pane, display, density, reserve, isInset } = this
+    return draw(new Sheet({ t, pane, display, density, reserve, isInset, previous: this.#previous }))
   }
 }

@@ -78,6 +78,7 @@ function headingsOf(sheet: Sheet, host: HostView, width: number): { readonly mem
       id: host.name,
       frame: "none",
       description: sentences(host.name, machineSentences(t, host)),
+      disclosure: sheet.isInset ? "open" : undefined,
       rows: [row(phrase(text(host.name, "name", density.body)), machineFault(sheet, host), note(t("inside>memory")))],
     },
     disk: {

@@ -1,7 +1,7 @@
 // The map's lines: the ways in, the calls, and the references between cards that stand side by side.
 import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphEdge } from "../../../../worker/protocol/diagram.ts"
-import { arrowId, type MapCall } from "../../../../worker/protocol/map.ts"
+import { arrowId, cardOfStop, type MapCall } from "../../../../worker/protocol/map.ts"
 import type { DrawnLink } from "../layered/graph.ts"
 import type { Link } from "../layout/router.ts"
 import type { EntranceNode } from "./entrances.ts"
@@ -27,7 +27,7 @@ export function collectorsOf({ system }: MapFacts, { nodeOf }: Nodes): ReadonlyM
 
 const hasFault = ({ system }: MapFacts): boolean => system.troubles.length > 0
 
-function styleOfCall({ id, from, kind, failure, isDoubtful }: MapCall, facts: MapFacts): Style {
+function styleOfCall({ id, from, to = "", kind, failure, isDoubtful }: MapCall, facts: MapFacts): Style {
   const stroke = kind === "optional" ? "dotted" : isDoubtful || kind === "unused" ? "dashed" : "solid"
   const common = {
     purpose: "flow",
@@ -40,7 +40,9 @@ function styleOfCall({ id, from, kind, failure, isDoubtful }: MapCall, facts: Ma
   if (id === facts.chosenCall) return { ...common, emphasis: "strong", colour: "var(--accent)" }
   if (!failure) return { ...common, emphasis: kind === "unused" || hasFault(facts) ? "faint" : undefined }
   if (kind === "optional") return { ...common, colour: affectedColour }
-  const isSuspect = facts.system.troubles.some(({ key, role }) => key === from && role === "suspect")
+  const isSuspect = facts.system.troubles.some(
+    ({ key, role }) => role === "suspect" && (key === from || key === cardOfStop(to, facts.system.backends)),
+  )
   if (failure === "passes" || isSuspect) return { ...common, emphasis: "strong", colour: affectedColour }
   return { ...common, state: "broken", emphasis: "strong" }
 }
@@ -51,9 +53,13 @@ const strengthOf = ({ kind, failure }: MapCall): number =>
 /** The calls from one card to another share an arrow, which shows the one that matters most. */
 function callArrows(facts: MapFacts, map: Nodes): readonly DrawnLink[] {
   const collectors = collectorsOf(facts, map)
+  // A collector also reads metrics from parts of the system. Those arrows would put it before the entrance.
+  const needed = facts.system.calls.filter(({ kind, from }) => kind !== "optional" && !collectors.has(from))
+  const system = new Set(needed.flatMap(({ from, to = "" }) => [from, map.nodeOf.get(to)]))
   const ends = facts.system.calls.flatMap((call) => {
     const [from, to] = [map.nodeOf.get(call.from), map.nodeOf.get(call.to ?? "")]
-    const isFolded = call.kind === "optional" && collectors.has(to ?? "")
+    const isFolded =
+      call.kind === "optional" && (collectors.has(to ?? "") || (collectors.has(from ?? "") && system.has(to)))
     return from && to && from !== to && !isFolded ? { call, from, to } : []
   })
   const isChosen = ({ id }: MapCall): number => Number(id === facts.chosenCall)

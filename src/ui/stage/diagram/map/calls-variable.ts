@@ -1,6 +1,5 @@
 // The value of ORRERY_CALLS after an edit of the map's arrows.
-import type { CallKind } from "../../../../core/api/calls/contract.ts"
-import type { CallSource } from "../../../../worker/protocol/map.ts"
+import type { CallKind, CallSource } from "../../../../worker/protocol/map.ts"
 
 const nameOf = (entry: string): string => entry.replace(/=.*/, "")
 

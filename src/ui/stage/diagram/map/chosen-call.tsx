@@ -1,8 +1,14 @@
 import { X } from "lucide-react"
 import { useEffect, useRef, type ReactNode } from "react"
-import { callKinds } from "../../../../core/api/calls/contract.ts"
 import { baseName } from "../../../../core/base/base-name.ts"
-import { arrowId, cardOfStop, type CallRate, type MapCall, type SystemMap } from "../../../../worker/protocol/map.ts"
+import {
+  arrowId,
+  callKinds,
+  cardOfStop,
+  type CallRate,
+  type MapCall,
+  type SystemMap,
+} from "../../../../worker/protocol/map.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
 import { FieldLink } from "../../../tools/why/live-path.tsx"
 import { focusCard } from "../../../view-state/diagram-focus.ts"

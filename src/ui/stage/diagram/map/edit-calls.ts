@@ -1,10 +1,10 @@
 // Changes a workload's calls as its user would: with kubectl, and in the manifest that the editor has open.
-import { callsVariable } from "../../../../core/api/calls/stated-calls.ts"
-import type { CallKind } from "../../../../core/api/calls/contract.ts"
 import { baseName } from "../../../../core/base/base-name.ts"
-import { quoted } from "../../../../machine/shell/quote.ts"
 import {
+  callsVariable,
   cardOfStop,
+  quoted,
+  type CallKind,
   type CallSource,
   type CallsVariable,
   type MapCall,

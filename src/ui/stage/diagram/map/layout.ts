@@ -38,8 +38,8 @@ export function mapSubject(model: MapModel): Subject {
 }
 
 const widthChoices: readonly Omit<Widths, "open">[] = [
-  { closed: 140, card: 250 },
-  { closed: 126, card: 195 },
+  { closed: 140, card: 260 },
+  { closed: 126, card: 205 },
   { closed: 114, card: 155 },
   { closed: 108, card: 124 },
 ]
@@ -66,6 +66,8 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
     height: pane.height - 2 * margin - (omitted > 0 ? noteBlock.height + density.gap : 0),
   }
   const effort = effortAt(sheet)
+  // A card that is opened on a large map gets its room, and the map pans. Turning it would move every other card.
+  const isLookingInside = !model.isDetailed && model.insides.size > 0 && pane.width >= landscapeWidthMin
   const titleOf = (area: string): Card | undefined => (area === "" ? undefined : areaTitle(sheet, model, area))
   const gaps = [density.level < level.dense ? 44 : 34, 84] as const
   const blockAt = (choice: Omit<Widths, "open">): Block => {
@@ -78,10 +80,10 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
       sheet,
       model.graph,
       { blocks, titleOf },
-      { room, effort, gaps, spacings: [Math.max(6, density.cardGap), 26] },
+      { room, effort: isLookingInside ? "plain" : effort, gaps, spacings: [Math.max(6, density.cardGap), 26] },
     )
   }
-  const choices = widthChoices.slice(0, density.level + 1)
+  const choices = isLookingInside ? widthChoices.slice(1, 2) : widthChoices.slice(0, density.level + 1)
   const [, block = noteBlock] = bestOf(choices, blockAt, room) ?? []
   const whole = stacked([block, noteBlock], density.gap)
   const size = { width: whole.width + 2 * margin, height: whole.height + 2 * margin }

@@ -10,7 +10,7 @@ import { chooseCall } from "../../../view-state/opened-cards.ts"
 import { IconButton } from "../../../widgets/icon-button.tsx"
 import { AddCall } from "./add-call.tsx"
 import { ChosenCall } from "./chosen-call.tsx"
-import type { MapModel } from "./model.ts"
+import { withoutPrefix, type MapModel } from "./model.ts"
 import { mapText } from "./text.ts"
 import { troubleSentence } from "./trouble-text.ts"
 
@@ -109,7 +109,7 @@ function uncalledIn({ facts: { system }, graph, units, prefix, collectors }: Map
   ])
   return units
     .filter(({ key, services }) => services.length > 0 && !reached.has(key))
-    .map(({ key }) => baseName(key).slice(prefix.length))
+    .map(({ key }) => withoutPrefix(baseName(key), prefix))
 }
 
 function Hint({ model, canEdit }: { readonly model: MapModel; readonly canEdit: boolean }): ReactNode {

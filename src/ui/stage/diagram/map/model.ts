@@ -13,19 +13,28 @@ export interface MapModel extends Nodes {
   readonly graph: Graph
   readonly insides: ReadonlyMap<string, Inside>
   readonly collectors: ReadonlyMap<string, number>
-  /** What the names of all workloads begin with, such as that of a Helm release. */
+  /** What nearly all names of workloads begin with, such as that of a Helm release. */
   readonly prefix: string
 }
 
 const prefixedMin = 3
+/** A chart's subcharts often have other names, which must not make all the rest long. */
+const prefixedShare = 0.8
+
+export const withoutPrefix = (name: string, prefix: string): string =>
+  name.startsWith(prefix) ? name.slice(prefix.length) : name
 
 function commonPrefix(units: readonly Unit[]): string {
   const names = units.map(({ object }) => object.name)
-  const words = names[0]?.split("-").slice(0, -1) ?? []
-  const prefixes = words.map((_, i) => `${words.slice(0, i + 1).join("-")}-`)
-  const isShared = (prefix: string): boolean =>
-    names.every((name) => name.startsWith(prefix) && /^[a-z]{2}/.test(name.slice(prefix.length)))
-  return (names.length >= prefixedMin && prefixes.findLast(isShared)) || ""
+  const prefixes = new Set(
+    names.flatMap((name) => [...name.matchAll(/-(?=[a-z]{2})/g)].map(({ index }) => name.slice(0, index + 1))),
+  )
+  const isShared = (prefix: string): boolean => {
+    const rests = names.filter((name) => name.startsWith(prefix)).map((name) => withoutPrefix(name, prefix))
+    const isClear = rests.every((rest) => /^[a-z]{2}/.test(rest) && !names.includes(rest))
+    return isClear && rests.length >= Math.max(prefixedMin, prefixedShare * names.length)
+  }
+  return [...prefixes].toSorted((a, b) => b.length - a.length).find(isShared) ?? ""
 }
 
 export function modelOf(facts: MapFacts): MapModel {

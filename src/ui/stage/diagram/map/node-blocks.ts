@@ -14,7 +14,7 @@ import { briefBlock, leadOf, troubleWords, usualWords, type Brief } from "./clos
 import { deliveryCard, isDelivery } from "./delivery-card.ts"
 import type { MapFacts } from "./facts.ts"
 import { insideOf } from "./inside.ts"
-import type { MapModel } from "./model.ts"
+import { withoutPrefix, type MapModel } from "./model.ts"
 import { namespaceId, type MapNode } from "./nodes.ts"
 import { objectBlock, openBlock, type Widths } from "./open-card.ts"
 import { spokenOf } from "./speech.ts"
@@ -68,7 +68,7 @@ function briefOfUnit(
       object: { name: object.name, workload: key, look: object.look },
       disclosure: "onClick",
     },
-    name: object.name.slice(prefix.length),
+    name: withoutPrefix(object.name, prefix),
     icons: present<IconName>(services.some(({ isExposed }) => isExposed) && "internet", isStore && "etcd"),
     lead: leadOf(sheet, appearance),
     words: trouble ? troubleWords(trouble) : [...notes, ...usualWords(sheet, appearance)],
@@ -78,11 +78,15 @@ function briefOfUnit(
 }
 
 /** A route, a Gateway, or a Service that is not the way into one workload. */
-function briefOfObject(facts: MapFacts, { object, description }: Appearance, trouble: Trouble | undefined): Brief {
+function briefOfObject(
+  { facts, prefix }: MapModel,
+  { object, description }: Appearance,
+  trouble: Trouble | undefined,
+): Brief {
   const { key, kind, name, look, missing, workload } = object
   return {
     card: { id: key, description, selects: missing && workload, object: { name, workload: key, look } },
-    name,
+    name: withoutPrefix(name, prefix),
     icons: present<IconName>(facts.system.entrances.some((each) => each.key === key) && "internet"),
     words: missing ? [mapText("state>missing")] : trouble ? troubleWords(trouble) : [kind],
     role: roleOf(facts, trouble),
@@ -130,7 +134,7 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
       const isBrief =
         !model.isDetailed && !sheet.isPicked("routes") && ["gateway", "route", "service"].includes(node.object.role)
       return isBrief
-        ? brief(briefOfObject(facts, appearance, trouble))
+        ? brief(briefOfObject(model, appearance, trouble))
         : objectBlock(sheet, appearance, widths, !node.area)
     }
     default:

@@ -6,7 +6,7 @@ import { podCard } from "../cards/pod-card.ts"
 import { arranged, type Effort } from "../layered/arrangements.ts"
 import type { Graph } from "../layered/graph.ts"
 import { cardBlock, fittedBlock, nested, stacked, type Block } from "../layout/block.ts"
-import { phrase, present, row, text, type Card, type Mark } from "../layout/content.ts"
+import { present, type Card, type Mark } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { podSubject } from "../pod/layout.ts"
@@ -26,15 +26,15 @@ export interface Widths {
   readonly open: number
 }
 
-const openPodWidths = { min: 340, max: 520 }
+const openPodWidths = { min: 340, max: 640 }
 /** A Pod's card has more on one line than the others. */
 const podWidthShare = 1.2
 
 function podBlock(sheet: Sheet, facts: MapFacts, { pods }: Unit, appearance: Appearance, widths: Widths): Block {
   const { object } = appearance
   if (facts.openPod?.object.key === object.key) {
-    const wanted = Math.max(openPodWidths.min, Math.min(openPodWidths.max, 2.4 * widths.card))
-    const subject = podSubject({ detail: facts.openPod, appearance, services: [], isInPlace: true })
+    const wanted = Math.max(openPodWidths.min, Math.min(openPodWidths.max, 3.2 * widths.card))
+    const subject = podSubject({ detail: facts.openPod, appearance, services: [] })
     return nested(sheet, subject, Math.min(wanted, widths.open - 4 * sheet.density.padX))
   }
   // Siblings state a common problem once.
@@ -57,18 +57,9 @@ export function objectBlock(
   return fittedBlock(sheet, objectCard(sheet, appearance, { isBrief, showsNamespace, width }), width)
 }
 
-function headingOf(sheet: Sheet, facts: MapFacts, appearance: Appearance, spoken: string): Card {
-  const { object } = appearance
-  const whole = objectCard(sheet, appearance, { showsNamespace: false })
-  const rows = isShown(facts, object) ? whole.rows : [row(phrase(text(object.name, "name", sheet.density.body)))]
-  return {
-    ...whole,
-    rows,
-    description: sentences(whole.description, spoken),
-    frame: "none",
-    marks: [],
-    disclosure: "open",
-  }
+function headingOf(sheet: Sheet, appearance: Appearance, spoken: string): Card {
+  const card = objectCard(sheet, appearance, { showsNamespace: false })
+  return { ...card, description: sentences(card.description, spoken), frame: "none", marks: [], disclosure: "open" }
 }
 
 interface OpenOptions {
@@ -106,7 +97,12 @@ function bodyOf(sheet: Sheet, facts: MapFacts, inside: Inside, { widths, effort 
   }
   const main = within(inside.main, 2.6 * widths.card)
   const common = within(inside.common, Math.max(main.width, 2.2 * widths.card))
-  const note = omitted > 0 ? mapText("morePods", { count: omitted }) : unit.pods.length === 0 ? mapText("noPods") : ""
+  const note =
+    omitted > 0
+      ? mapText("morePods", { count: omitted })
+      : unit.pods.length === 0
+        ? mapText("noPods", { name: unit.object.name })
+        : ""
   const noteBlock = fittedBlock(sheet, { id: `note:${unit.key}`, frame: "none", rows: [detailRow(sheet, note)] }, room)
   return stacked([main, noteBlock, common], sheet.density.gap)
 }
@@ -120,8 +116,22 @@ export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options
   const body = bodyOf(sheet, facts, inside, options, room)
   const appearance = facts.appearances.get(key)
   if (object.role === "pod" || !appearance) return body
+  // Where a lesson leaves workloads out, a frame would suggest an owner. Arrows still need a node to start at.
+  if (!isShown(facts, object) && !facts.toggled.has(key))
+    return {
+      ...body,
+      place(rect, parent) {
+        sheet.rects.set(key, rect)
+        sheet.place(
+          { id: key, frame: "none", rows: [], isOverlay: true },
+          { ...rect, x: rect.x - 1, width: 1, height: 1 },
+          parent,
+        )
+        return body.place(rect, parent)
+      },
+    }
 
-  const heading = headingOf(sheet, facts, appearance, spoken)
+  const heading = headingOf(sheet, appearance, spoken)
   const headingWidth = Math.min(
     room,
     sheet.naturalWidth({ ...heading, rows: heading.rows.slice(0, 1) }),

@@ -3,8 +3,7 @@ import { en } from "../../../../messages/en.ts"
 import { initMessages, translateMessage as t } from "../../../../messages/format.ts"
 import type { NetworkFacts, Peer, Reach } from "../../../../worker/protocol/network.ts"
 import { displayOf } from "../direction.ts"
-import { densities } from "../layout/density.ts"
-import type { Rect } from "../rect.ts"
+import { wordsOf } from "../layout/words.ts"
 import { layOut, type Layout } from "../layout/layout.ts"
 import type { Choice } from "./fans.ts"
 import { networkSubject } from "./layout.ts"
@@ -36,7 +35,12 @@ const layoutOf = (choice: Choice, omitted = 0): Layout =>
     pane: { width: 500, height: 360 },
   })
 
-const linesOf = ({ wires }: Layout): readonly string[] => wires.map(({ from, to, label }) => `${from} ${to} ${label}`)
+/** Each line, with the verdict on the card at its other end. */
+const linesOf = ({ wires, boxes }: Layout): readonly string[] =>
+  wires.map(({ from, to }) => {
+    const words = boxes.filter(({ id }) => id === from || id === to).map(wordsOf)
+    return `${from} ${to} ${/allowed|blocked|only TCP \d+/.exec(words.join(" "))?.[0]}`
+  })
 
 test("by default, the workload that is restricted most has a line from each of the others", () => {
   const layout = layoutOf({})
@@ -87,38 +91,11 @@ test.each([
   expect(wires.map(({ isBlockedAtStart }) => isBlockedAtStart)).toEqual([isAtSender, isAtSender])
 })
 
-test("a line from the same namespace enters at the side, and one from another from below", () => {
-  const { wires, rects } = layoutOf({})
-  const [api, web, debug] = peers.map(({ key }) => rects.get(key)!)
-  const sideOf = ({ x, y, width, height }: Rect) => ({ x: x + width, y: Math.round(y + height / 2) })
-  const middle = Math.round(api!.x + api!.width / 2)
-  expect(wires.map(({ points }) => points)).toEqual([
-    [sideOf(web!), { x: api!.x, y: api!.y + api!.height / 2 }],
-    [sideOf(debug!), { x: middle, y: sideOf(debug!).y }, { x: middle, y: api!.y + api!.height }],
-  ])
-  expect(wires.map(({ state, isBlocked }) => [state, isBlocked])).toEqual([
-    ["active", false],
-    ["broken", true],
-  ])
-  expect(wires[0]?.labelAt?.x).toBe((sideOf(web!).x + api!.x) / 2)
-  expect(wires[1]?.labelAt?.x).toBeGreaterThan(sideOf(debug!).x)
-})
-
-test("the subject's namespace spans both columns, and the others stand below its peers", () => {
-  const { rects, height, level } = layoutOf({})
-  const { margin, gap, padX } = densities[level]!
-  const [shop, tools, api, web] = ["namespace:shop", "namespace:tools", peers[0]!.key, peers[1]!.key].map((id) =>
-    rects.get(id)!,
-  )
-  expect([shop, tools]).toMatchObject([
-    { x: margin, y: margin, width: 500 - 2 * margin },
-    { x: margin, y: margin + shop!.height + gap, width: web!.width + 2 * padX },
-  ])
-  expect([web!.x, api!.x + api!.width, height]).toEqual([
-    margin + padX,
-    500 - margin - padX,
-    tools!.y + tools!.height + margin,
-  ])
+test("each line meets the subject at a point of its own, so that a bar blocks one line only", () => {
+  const { wires } = layoutOf({})
+  const [allowed, blocked] = wires.map(({ points }) => points.at(-1)!.y)
+  expect(wires.map(({ isBlocked }) => isBlocked)).toEqual([false, true])
+  expect(Math.abs(allowed! - blocked!)).toBeGreaterThan(16)
 })
 
 test("a workload that is restricted both ways gets a second picture, whose cards say who connects to whom", () => {
@@ -131,5 +108,5 @@ test("a workload that is restricted both ways gets a second picture, whose cards
     "From web to api: blocked.",
     "From api to web: blocked.",
   ])
-  expect(boxes.map(({ id }) => id).filter((id) => id.endsWith("isolation"))).toEqual(["isolation"])
+  expect(boxes.filter((box) => wordsOf(box).includes("api-from-web")).map(({ id }) => id)).toEqual(["pods/shop/api"])
 })

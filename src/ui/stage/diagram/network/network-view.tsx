@@ -8,9 +8,8 @@ import { Status } from "../status.tsx"
 import { Empty } from "../empty.tsx"
 import { useScene } from "../scene.ts"
 import { WithTables } from "../canvas/with-tables.tsx"
+import { verdictLooks } from "./cards.ts"
 import { Connections } from "./connections.tsx"
-
-const verdictLooks = { allowed: "ready", ports: "ready", mixed: "notReady", blocked: "failed" } as const
 
 /** With more destinations than this, the table needs the whole width. */
 const narrowTableMax = 5

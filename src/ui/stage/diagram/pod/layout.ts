@@ -19,8 +19,6 @@ export interface PodFacts {
   readonly services: readonly string[]
   /** Whether its processes, shim and kernel are drawn instead of its containers and volumes. */
   readonly showsLinux?: boolean
-  /** Whether it is the open card of a Pod on the map, which needs no controls. */
-  readonly isInPlace?: boolean
 }
 
 /** The place of the list from which the user chooses a Pod. */
@@ -47,24 +45,21 @@ export function podSubject(facts: PodFacts): Subject {
   }
 }
 
-function headingOf(
-  sheet: Sheet,
-  { detail: { object, owner, containers, volumes }, appearance, isInPlace }: PodFacts,
-): Card {
+function headingOf(sheet: Sheet, { detail: { object, owner, containers, volumes }, appearance }: PodFacts): Card {
   const { t, density } = sheet
-  const isTight = density.level >= level.tight || isInPlace
+  const isTight = density.level >= level.tight || sheet.isInset
   const facts = present(
     object.pod?.node ? t("views>object>onNode", { node: object.pod.node }) : t("views>cluster>unscheduled"),
     owner ? t("views>pod>owner", { owner }) : t("views>pod>noOwner"),
-    object.facts?.labels && t("views>pod>labels", { labels: object.facts.labels }),
-    object.pod?.standIn && t("pod>standIn"),
+    !sheet.isInset && object.facts?.labels && t("views>pod>labels", { labels: object.facts.labels }),
+    !sheet.isInset && object.pod?.standIn && t("pod>standIn"),
   )
   return {
     id: object.key,
     frame: "none",
     lead: icon("pod", isTight ? 24 : 36, "identity"),
     description: appearance?.description ?? object.name,
-    disclosure: isInPlace ? "open" : undefined,
+    disclosure: sheet.isInset ? "open" : undefined,
     rows: [
       row(
         titleOf(sheet, object, { size: isTight ? 13 : 16 }),
@@ -97,7 +92,7 @@ function drawPod(sheet: Sheet, facts: PodFacts): Drawing {
   if (showsLinux) bottom += gap + drawNodeLayers(sheet, detail, { ...outer, y: bottom + gap })
 
   const wires = wiresOf(sheet, detail, colour).filter(({ from }) => isWide || from !== networkId)
-  if (facts.isInPlace) return { width, height: bottom + margin, wires }
+  if (sheet.isInset) return { width, height: bottom + margin, wires }
   const controls = { x: inner.x + inner.width - controlsWidth, y: isWide ? inner.y : bottom + gap }
   sheet.rects.set(linuxSwitchId, { ...controls, ...linuxSwitch })
   sheet.rects.set(chooserId, { ...controls, x: controls.x + linuxSwitch.width, ...chooser })

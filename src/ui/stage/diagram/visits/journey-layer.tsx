@@ -39,8 +39,11 @@ function DotLayer({ layout, asDrawn }: Props): ReactNode {
     const spread = Math.min(spreadMillisMax, span / 1_000)
     for (const journey of journeys) {
       const itinerary = asDrawn ? asDrawn(journey) : journey
-      if (itinerary)
-        dots.show({ ...journey, ...itinerary }, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
+      if (!itinerary) continue
+      // On the map, one cross marks where a failure begins. A cross for each request would cover the cards that pass it on.
+      const isPassedOn = journey.outcome === "lost" && itinerary.stops.at(-1) !== journey.stops.at(-1)
+      const drawn: Journey = { ...journey, ...itinerary, ...(isPassedOn && { outcome: "unknown" }) }
+      dots.show(drawn, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
     }
   })
   useEffect(() => {
