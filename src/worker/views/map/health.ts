@@ -61,6 +61,12 @@ function failingLinks(links: readonly Link[]): ReadonlySet<Link> {
   return failing
 }
 
+/** The gates are those of the newest Pod. During a rollout, older ones may still call a wrong address. */
+function hasMixedVariables(key: string, { workloads }: System): boolean {
+  const pods = workloads.find((workload) => workload.key === key)?.pods.filter(isServing) ?? []
+  return new Set(pods.map(({ spec }) => JSON.stringify(spec.containers.map(({ env }) => env)))).size > 1
+}
+
 const rolePrecedence: readonly Trouble["role"][] = ["cause", "suspect", "affected"]
 
 export function healthOf(calls: readonly FoundCall[], system: System, evidence: Evidence): Health {
@@ -89,13 +95,18 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
     if (isDown) add(troubleOfCallee(key, system))
     else if (seen) add({ key, role: "cause", say: seen.failure === "error" ? "errors" : "silent", about })
   }
-  for (const { callee, stop, seen } of needed) if (!stop?.trouble) explain(callee, stop !== undefined, seen)
+  for (const { call, callee, stop, seen } of needed) {
+    const mayHaveOldAddress = seen?.failure !== "error" && hasMixedVariables(call.from, system)
+    if (!stop?.trouble) explain(callee, stop !== undefined, mayHaveOldAddress ? undefined : seen)
+  }
   const sources = evidence.failing.filter(({ from }) => !from.includes("/"))
   for (const seen of sources) {
     const services = Object.keys(system.backends).filter((service) => system.cardOf(service) === seen.to)
     explain(seen.to, services.length > 0 && services.every((service) => hasNoEndpoints(service, system)), seen)
   }
-  for (const { call, callee } of needed) {
+  // A Pod that cannot start makes no other calls, so its waiting comes first.
+  const isForStart = ({ call }: Link): number => Number(call.kind === "start")
+  for (const { call, callee } of needed.toSorted((a, b) => isForStart(b) - isForStart(a))) {
     const about = { name: baseName(call.from), callee: baseName(callee) }
     add({ key: call.from, role: "affected", say: call.kind === "start" ? "waits" : "callsFail", about })
   }

@@ -2,7 +2,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import { contextOf } from "../../../teaching/diagnosis/blockers.ts"
 import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import type { DiagramData, DiagramRequest, ObjectGraph } from "../../protocol/diagram.ts"
-import type { MapCall, SystemMap } from "../../protocol/map.ts"
+import type { MapCall, SystemMap, Trouble } from "../../protocol/map.ts"
 import { ObjectIndex } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import type { Traffic } from "../visits/visit-feed.ts"
@@ -66,8 +66,10 @@ export class MapFeed {
         ? { id: `${from} ${system.cardOf(to)}`, from, to: system.cardOf(to), kind, ...failures.get(id) }
         : []
     }
+    const workloads = system.workloads.map((workload) => describeWorkload(workload, system))
     return {
-      workloads: system.workloads.map((workload) => describeWorkload(workload, system)),
+      // The variables that can be edited have addresses in them.
+      workloads: withoutGates ? workloads.map((workload) => ({ ...workload, editable: [] })) : workloads,
       backends: system.backends,
       entrances: entrancesOf(system),
       calls: this.#calls.flatMap(shown),
@@ -79,12 +81,12 @@ export class MapFeed {
     const diagnose = (): ReturnType<typeof healthOf> =>
       healthOf(this.#calls, system, { failing: this.#meter.failing, withGates })
     let health = diagnose()
-    const isBlamedForRequests = ({ say }: SystemMap["troubles"][number]): boolean =>
-      say === "errors" || say === "silent"
+    const isBlamedForRequests = ({ say }: Trouble): boolean => say === "errors" || say === "silent"
+    // Until its failed requests are forgotten, a repaired caller counts as affected.
+    const lasts = (before: Trouble, each: Trouble): boolean =>
+      each.key === before.key && !isBlamedForRequests(each) && (each.role !== "affected" || before.role === "affected")
     const isRepaired = this.#troubles.some(
-      (before) =>
-        !isBlamedForRequests(before) &&
-        health.troubles.every((each) => each.key !== before.key || isBlamedForRequests(each)),
+      (before) => !isBlamedForRequests(before) && !health.troubles.some((each) => lasts(before, each)),
     )
     if (isRepaired) {
       this.#meter.forgetOutcomes(now)

@@ -1,0 +1,358 @@
+import { beforeAll, describe, expect, test } from "vitest"
+import { baseName } from "../../../core/base/base-name.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
+import { seconds } from "../../../core/base/time.ts"
+import { MapWatcher, runningManifests, type MapFrame } from "../../../dev/page-testing/map-watcher.ts"
+import { applyObjects, objectsOfWorkload } from "../../../dev/testing/systems.ts"
+import type { HeadlessCluster } from "../../../world/cluster/headless-cluster.ts"
+import { arrowId, type SystemMap } from "../../protocol/map.ts"
+
+//   web -> bookings -> seats -> seats-db      web -> suggestions (optional) -> films
+//   web -> films -> cache                     bookings -> queue <- mailer
+let cinema: HeadlessCluster
+beforeAll(() => {
+  cinema = runningManifests("lessons/examples/cinema.yaml", { span: 40 })
+}, 120_000)
+
+const entrance = "203.0.113.10:80"
+
+type Step = string | JsonObject
+type Limits = ConstructorParameters<typeof MapWatcher>[1]
+
+function perform(cluster: HeadlessCluster, steps: readonly Step[]): void {
+  for (const step of steps)
+    if (typeof step === "string") expect(cluster.enter(step), step).toBe("")
+    else applyObjects(cluster, [step])
+}
+
+/** The cinema, once the steps have had their effect. */
+function after(steps: readonly Step[], limits: Limits = {}, span = 40): MapWatcher {
+  const cluster = cinema.fork()
+  perform(cluster, steps)
+  if (steps.length > 0) cluster.run(seconds(span))
+  const watcher = new MapWatcher(cluster, limits)
+  watcher.look()
+  return watcher
+}
+
+function visited(watcher: MapWatcher, span = 7): MapFrame {
+  watcher.sendVisitors(entrance, 2)
+  return watcher.after(span)
+}
+
+const marksOf = ({ troubles }: SystemMap) => ({
+  causes: troubles.flatMap(({ key, role, say }) =>
+    role === "affected" ? [] : `${baseName(key)} ${say}${role === "suspect" ? "?" : ""}`,
+  ),
+  affected: troubles.flatMap(({ key, role }) => (role === "affected" ? baseName(key) : [])).toSorted(),
+})
+
+const failuresOf = ({ calls }: SystemMap): readonly string[] =>
+  calls.flatMap(({ from, to = "", failure }) => (failure ? `${baseName(from)} > ${baseName(to)} ${failure}` : []))
+
+const policy = (app: string, rules: JsonObject): JsonObject => ({
+  apiVersion: "networking.k8s.io/v1",
+  kind: "NetworkPolicy",
+  metadata: { name: "guard" },
+  spec: { podSelector: { matchLabels: { app } }, ...rules },
+})
+const patch = (object: string, path: string, value: unknown): string =>
+  `kubectl patch ${object} --type=json -p '${JSON.stringify([{ op: "add", path, value }])}'`
+const scale = (name: string, replicas: number): string => `kubectl scale deployment ${name} --replicas=${replicas}`
+
+interface Fault {
+  readonly name: string
+  readonly steps: readonly Step[]
+  readonly repair: readonly Step[]
+  readonly cause: string
+  readonly affected: readonly string[]
+  /** The calls that fail, other than by passing an error on. */
+  readonly ends: readonly string[]
+}
+
+const scaledToZero: Fault = {
+  name: "a store that is scaled to 0",
+  steps: [scale("seats-db", 0)],
+  repair: [scale("seats-db", 1)],
+  cause: "seats-db scaledToZero",
+  affected: ["bookings", "seats", "web"],
+  ends: ["seats > seats-db stops"],
+}
+const misspelt: Fault = {
+  name: "a misspelt address",
+  steps: ["kubectl set env deployment/bookings SEATS_URL=http://seatz"],
+  repair: ["kubectl set env deployment/bookings SEATS_URL=http://seats"],
+  cause: "bookings wrongName",
+  affected: ["web"],
+  ends: ["bookings > seats stops"],
+}
+const wrongPort: Fault = {
+  name: "a wrong port",
+  steps: ["kubectl set env deployment/bookings SEATS_URL=http://seats:8081"],
+  repair: misspelt.repair,
+  cause: "bookings wrongPort",
+  affected: ["web"],
+  ends: ["bookings > seats stops"],
+}
+const ingressPolicy: Fault = {
+  name: "a policy for ingress",
+  steps: [policy("seats", { policyTypes: ["Ingress"] })],
+  repair: ["kubectl delete networkpolicy guard"],
+  cause: "seats policy",
+  affected: ["bookings", "web"],
+  ends: ["bookings > seats blocked"],
+}
+const faults: readonly Fault[] = [
+  scaledToZero,
+  misspelt,
+  wrongPort,
+  ingressPolicy,
+  {
+    name: "a bad image",
+    steps: [scale("cache", 0), "kubectl set image deployment/cache cache=redis:nope", scale("cache", 1)],
+    repair: ["kubectl set image deployment/cache cache=redis:8"],
+    cause: "cache podsFail",
+    affected: ["films", "suggestions", "web"],
+    ends: ["films > cache stops"],
+  },
+  {
+    name: "a deleted Service",
+    steps: ["kubectl delete service seats"],
+    repair: ["kubectl expose deployment seats --port=80 --target-port=8080"],
+    cause: "seats noService",
+    affected: ["bookings", "web"],
+    ends: ["bookings > seats stops"],
+  },
+  {
+    name: "a wrong targetPort",
+    steps: [patch("service seats-db", "/spec/ports/0/targetPort", 5433)],
+    repair: [patch("service seats-db", "/spec/ports/0/targetPort", 5432)],
+    cause: "seats-db serviceBroken",
+    affected: ["bookings", "seats", "web"],
+    ends: ["seats > seats-db stops"],
+  },
+  {
+    name: "a wrong selector",
+    steps: [patch("service seats", "/spec/selector/app", "seat")],
+    repair: [patch("service seats", "/spec/selector/app", "seats")],
+    cause: "seats serviceBroken",
+    affected: ["bookings", "web"],
+    ends: ["bookings > seats stops"],
+  },
+  {
+    name: "a policy for egress",
+    steps: [policy("seats", { policyTypes: ["Egress"], egress: [{ ports: [{ port: 53, protocol: "UDP" }] }] })],
+    repair: ingressPolicy.repair,
+    cause: "seats policy",
+    affected: ["bookings", "web"],
+    ends: ["seats > seats-db blocked"],
+  },
+  {
+    name: "a policy that forgets DNS",
+    steps: [policy("seats", { policyTypes: ["Egress"], egress: [{ to: [{ podSelector: {} }] }] })],
+    repair: ingressPolicy.repair,
+    cause: "seats dnsPolicy",
+    affected: ["bookings", "web"],
+    ends: ["seats > seats-db blocked"],
+  },
+  {
+    name: "CoreDNS without Pods",
+    steps: [`${scale("coredns", 0)} -n kube-system`],
+    repair: [`${scale("coredns", 2)} -n kube-system`],
+    cause: "kube-dns dnsDown",
+    affected: ["bookings", "films", "mailer", "seats", "suggestions", "web"],
+    ends: [
+      "bookings > seats stops",
+      "bookings > queue stops",
+      "films > cache stops",
+      "mailer > queue stops",
+      "seats > seats-db stops",
+      "suggestions > films stops",
+      "web > films stops",
+      "web > bookings stops",
+      "web > suggestions stops",
+    ],
+  },
+]
+
+describe("a healthy system @slow", () => {
+  test("has the calls of its manifests, its stores and its entrance", () => {
+    const { calls, workloads, entrances } = after([]).look().system
+    expect(calls.map(({ from, to, kind }) => `${baseName(from)} > ${to ? baseName(to) : "?"} ${kind}`)).toEqual([
+      "bookings > seats needed",
+      "bookings > queue needed",
+      "films > cache needed",
+      "mailer > queue needed",
+      "mailer > ? outside",
+      "seats > seats-db needed",
+      "suggestions > films needed",
+      "web > films needed",
+      "web > bookings needed",
+      "web > suggestions optional",
+    ])
+    expect(calls[0]?.source).toMatchObject({ address: "seats:80", origin: "SEATS_URL", isAdded: false })
+    expect(workloads.flatMap(({ key, isStore }) => (isStore ? baseName(key) : []))).toEqual([
+      "cache",
+      "queue",
+      "seats-db",
+    ])
+    expect(entrances).toEqual([{ key: "services/default/web", type: "LoadBalancer", target: entrance }])
+  })
+
+  test("has no trouble in any frame, also during a rollout", () => {
+    const watcher = after([])
+    watcher.sendVisitors(entrance, 2)
+    const frames = [...watcher.frames(4)]
+    perform(watcher.cluster, ["kubectl rollout restart deployment/seats"])
+    frames.push(...watcher.frames(12))
+    expect(frames.flatMap(({ system }) => [...system.troubles, ...failuresOf(system)])).toEqual([])
+  })
+
+  test("has the rate of each arrow, which ends with its requests", () => {
+    const watcher = after([])
+    watcher.sendVisitors(entrance, 4)
+    const idOf = (from: string, to: string): string =>
+      arrowId(`deployments/default/${from}`, `deployments/default/${to}`)
+    const { rates } = watcher.after(12)
+    // Each visit reaches films twice: from web, and through suggestions.
+    expect([rates[idOf("web", "films")], rates[idOf("seats", "seats-db")], rates[idOf("films", "cache")]]).toEqual([
+      { perSecond: 4, failingShare: 0 },
+      { perSecond: 4, failingShare: 0 },
+      { perSecond: 8, failingShare: 0 },
+    ])
+    perform(watcher.cluster, scaledToZero.steps)
+    const failing = watcher.after(13).rates
+    expect([failing[idOf("bookings", "seats")], failing[idOf("web", "films")]]).toEqual([
+      { perSecond: 4, failingShare: 1 },
+      { perSecond: 4, failingShare: 0 },
+    ])
+    watcher.cluster.sendTraffic({ type: "traffic/stop", id: "users" })
+    expect(watcher.after(13).rates[idOf("web", "films")]).toBeUndefined()
+  })
+})
+
+describe("a fault @slow", () => {
+  test.each(faults)("$name is the one cause, and its repair blames no other card", (fault: Fault) => {
+    const { steps, repair, cause, affected, ends } = fault
+    const watcher = after(steps)
+    expect.soft(marksOf(watcher.look().system), "without visitors").toEqual({ causes: [cause], affected })
+
+    const { system } = visited(watcher)
+    expect.soft(marksOf(system), "with visitors").toEqual({ causes: [cause], affected })
+    expect.soft(failuresOf(system).filter((each) => !each.endsWith("passes"))).toEqual(ends)
+    expect.soft(system.troubles[0]?.reachesVisitors).toBe(true)
+    expect.soft(system.failingSources).toEqual([{ source: "users", card: "deployments/default/web" }])
+
+    perform(watcher.cluster, repair)
+    const frames = watcher.frames(18).map((frame) => frame.system)
+    const blamed = frames.flatMap((each) => marksOf(each).causes)
+    const card = cause.slice(0, cause.indexOf(" ") + 1)
+    expect.soft([...new Set(blamed.filter((each) => !each.startsWith(card)))], "after the repair").toEqual([])
+    expect(frames.at(-1)).toMatchObject({ troubles: [], failingSources: [] })
+  })
+
+  test.each([scaledToZero, misspelt, ingressPolicy])("$name blames no other card while it sets in", (fault: Fault) => {
+    const watcher = after([])
+    visited(watcher, 3)
+    perform(watcher.cluster, fault.steps)
+    const blamed = watcher.frames(12).flatMap(({ system }) => marksOf(system).causes)
+    expect([...new Set(blamed)]).toEqual([fault.cause])
+  })
+
+  test("in an address blames no other card while its repair rolls out slowly", () => {
+    const watcher = after(["kubectl set env deployment/web BOOKINGS_URL=http://bookingz"])
+    expect(marksOf(visited(watcher).system)).toEqual({ causes: ["web wrongName"], affected: [] })
+    perform(watcher.cluster, [
+      patch("deployment web", "/spec/minReadySeconds", 15),
+      "kubectl set env deployment/web BOOKINGS_URL=http://bookings",
+    ])
+    const blamed = watcher.frames(40).map(({ system }) => marksOf(system).causes)
+    expect([...new Set(blamed.flat())].filter((each) => !each.startsWith("web "))).toEqual([])
+    expect(blamed.at(-1)).toEqual([])
+  })
+
+  test("behind an optional call affects nobody", () => {
+    const { system } = visited(after([scale("suggestions", 0)]))
+    expect(failuresOf(system)).toEqual(["web > suggestions stops"])
+    expect(system).toMatchObject({ troubles: [], failingSources: [] })
+  })
+
+  test("in a store is the cause, and not the init container that waits for it", () => {
+    const wait = {
+      name: "wait",
+      image: "busybox:1.37",
+      command: ["sh", "-c", "until nc -z queue 5672; do sleep 2; done"],
+    }
+    const { system } = after([
+      scale("queue", 0),
+      scale("mailer", 0),
+      patch("deployment mailer", "/spec/template/spec/initContainers", [wait]),
+      scale("mailer", 1),
+    ]).after(3)
+    expect(marksOf(system)).toEqual({ causes: ["queue scaledToZero"], affected: ["bookings", "mailer", "web"] })
+    expect(system.troubles.find(({ key }) => baseName(key) === "mailer")?.say).toBe("waits")
+  })
+
+  test("in an address of a shared ConfigMap is only suspected of those that get it", () => {
+    const container = { envFrom: [{ configMapRef: { name: "shared" } }] }
+    const watcher = after([
+      "kubectl create configmap shared --from-literal=SEATS_URL=http://seats",
+      ...["audit", "reports"].flatMap((name) => objectsOfWorkload({ name, port: 80, container })),
+    ])
+    const { calls, troubles } = watcher.look().system
+    expect(calls.flatMap(({ from, isDoubtful }) => (isDoubtful ? baseName(from) : []))).toEqual(["audit", "reports"])
+    expect(troubles).toEqual([])
+    perform(watcher.cluster, [
+      policy("audit", { policyTypes: ["Egress"], egress: [{ ports: [{ port: 53, protocol: "UDP" }] }] }),
+    ])
+    expect(marksOf(watcher.after(5).system)).toEqual({ causes: ["audit policy?"], affected: [] })
+  })
+
+  test("of a node is shown on the workload that ran there", () => {
+    const others = "kubectl cordon node-3; kubectl drain node-3 --ignore-daemonsets"
+    const watcher = after([others, "sleep 25; kubectl uncordon node-3"], {}, 40)
+    perform(watcher.cluster, [patch("deployment seats-db", "/spec/template/spec/nodeName", "node-3")])
+    watcher.cluster.run(seconds(60))
+    expect(watcher.look().system.troubles).toEqual([])
+    watcher.cluster.sendToHost("node-3", { type: "host/crash" })
+    const affected = scaledToZero.affected
+    // The Node is still Ready, but requests already fail.
+    const early = marksOf(visited(watcher, 10).system)
+    expect.soft([early.causes.map((each) => each.split(" ")[0]), early.affected]).toEqual([["seats-db"], affected])
+    watcher.cluster.run(seconds(50))
+    expect(marksOf(watcher.after(5).system)).toEqual({ causes: ["seats-db podsFail"], affected })
+  })
+})
+
+describe("a task of finding the fault @slow", () => {
+  const secrets = /seatz|8081|guard|SEATS_URL|smtp|ORRERY_CALLS/
+
+  test.each([scaledToZero, misspelt, wrongPort, ingressPolicy])(
+    "without causes, the map of $name is that of the healthy system",
+    ({ steps }: Fault) => {
+      const limits = { withoutCauses: true, withoutGates: true }
+      const { system, rates } = visited(after(steps, limits))
+      expect(system).toEqual(after([], limits).look().system)
+      expect(system).toMatchObject({ troubles: [], failingSources: [] })
+      expect(rates).toEqual({})
+      expect(JSON.stringify(system)).not.toMatch(secrets)
+    },
+  )
+
+  test.each([misspelt, wrongPort, ingressPolicy])(
+    "without gates, the map of $name has no address, no policy and only symptoms",
+    ({ steps }: Fault) => {
+      const watcher = after(steps, { withoutGates: true })
+      expect(watcher.look().system.troubles).toEqual([])
+      const { system } = visited(watcher)
+      expect(JSON.stringify(system)).not.toMatch(secrets)
+      expect(system.troubles.length).toBeGreaterThan(0)
+      expect(system.troubles.filter(({ say }) => !["errors", "silent", "callsFail"].includes(say))).toEqual([])
+    },
+  )
+
+  test("without gates, a call that ORRERY_CALLS states has no address either", () => {
+    const steps = ["kubectl set env deployment/films ORRERY_CALLS=seatz:8081"]
+    expect(JSON.stringify(after(steps, { withoutGates: true }).look().system)).not.toMatch(secrets)
+  })
+})
