@@ -22,7 +22,11 @@ test("an earlier cluster offers a copy, which says what nothing calls @slow", as
   await expect(page.getByTestId("call-note")).toHaveCount(2)
 
   await page.getByRole("button", { name: "Add a call" }).click()
+  const bar = page.getByTestId("map-bar")
+  await expect(bar).toContainText("Nothing calls orders")
+  await bar.getByTestId("add-call").click()
   await expectAccessible(page)
-  await cluster.run(await page.getByTestId("call-note").locator("code").innerText())
-  await expect(note).toBeHidden()
+  await bar.getByRole("button", { name: "Add", exact: true }).click()
+  await cluster.advanceUntil(bar.getByText("Each arrow is a call"))
+  await expect(page.getByTestId("call-note")).toHaveCount(0)
 })

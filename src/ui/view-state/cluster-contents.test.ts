@@ -3,9 +3,10 @@ import { diagramViews } from "../../teaching/lessons/contract.ts"
 import { contentKinds, hasContentFor } from "./cluster-contents.ts"
 import { initialPanes, listedTabs } from "./panes.ts"
 
-test("an empty cluster has one view, and every other view has content that brings it", () => {
+test("an empty cluster has one view, and content brings every other view that no card opens into", () => {
   expect(diagramViews.filter((view) => hasContentFor([], view))).toEqual(["cluster"])
-  expect(diagramViews.filter((view) => hasContentFor(contentKinds, view))).toEqual(diagramViews)
+  const withoutTab = diagramViews.filter((view) => !hasContentFor(contentKinds, view))
+  expect(withoutTab.toSorted()).toEqual(["machine", "network", "pod"])
 })
 
 test("the sandbox lists Traffic once there is a Service", () => {

@@ -29,6 +29,7 @@ import { Diagram } from "./diagram.tsx"
 import { currentDisplay, setDirection } from "./direction.ts"
 import { factsOf, graphOf, hostOf, podOf, serviceOf, usersOf } from "./fixtures/facts.ts"
 import type { Wire } from "./layout/wire.ts"
+import { systemOfGraph } from "./map/facts.ts"
 import { Readout, readoutText, type Reading } from "./metrics/readout.tsx"
 import { TargetsTab } from "./metrics/targets-tab.tsx"
 import { usePanelSource } from "./panels/shown.ts"
@@ -85,8 +86,8 @@ async function settle() {
   for (let depth = 0; depth < 4; depth++) await act(() => vi.dynamicImportSettled())
 }
 async function open(view: DiagramView, diagram: DiagramData = {}, direction: Direction = {}, hasToolbar = false) {
-  diagramView.setState({ view })
-  world.setState({ diagram })
+  diagramView.setState({ view, isChosen: true })
+  world.setState({ diagram: { ...(diagram.graph && { map: systemOfGraph(diagram.graph) }), ...diagram } })
   setDirection("embed", direction)
   render(<Diagram hasToolbar={hasToolbar} />)
   await settle()
@@ -111,8 +112,8 @@ describe("the request to the engine", () => {
   test.each<[DiagramView, Direction, string]>([
     ["cluster", {}, "graph etcd visits"],
     ["cluster", { show: ["incoming"] }, "graph etcd visits graph network"],
-    ["application", { show: ["incoming"] }, "graph visits"],
-    ["application", { history: "shown" }, "graph visits history"],
+    ["application", { show: ["incoming"] }, "graph visits map"],
+    ["application", { history: "shown" }, "graph visits map history"],
   ])("of the view %s with %j is for %s", async (view, direction, parts) => {
     await open(view, {}, direction)
     expect(request()?.parts.join(" ")).toBe(parts)
@@ -464,7 +465,7 @@ describe("a wire", () => {
 
   test("fades while another card has the focus, and passes behind cards if it is vertical", () => {
     const opacities = [undefined, "a", "b", "c"].map((end) => draw({}, end).querySelector("g")?.getAttribute("opacity"))
-    expect(opacities).toEqual(["1", "1", "1", "0.55"])
+    expect(opacities).toEqual(["1", "1", "1", "0.45"])
     expect(edgesOf([wireOf({ isVertical: true }), wireOf({})], undefined).map(({ zIndex }) => zIndex)).toEqual([1, 3])
   })
 })

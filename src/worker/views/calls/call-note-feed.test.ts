@@ -77,18 +77,12 @@ describe("the Services that nothing calls @medium", () => {
     return watch(cluster)().callNote
   }
 
-  test("are named, until the offered commands have added their calls", () => {
+  test("are named, until their calls have been added", () => {
     const first = "kubectl set env deployment/front ORRERY_CALLS=orders:8080"
     const second = "kubectl set env deployment/orders ORRERY_CALLS=db:5432"
-    expect(noteAfter()).toEqual({ type: "uncalled", services: ["orders", "db"], more: 0, command: first })
-    expect(noteAfter(first)).toEqual({ type: "uncalled", services: ["db"], more: 0, command: second })
+    expect(noteAfter()).toEqual({ type: "uncalled", services: ["orders", "db"], more: 0 })
+    expect(noteAfter(first)).toEqual({ type: "uncalled", services: ["db"], more: 0 })
     expect(noteAfter(first, second)).toBeUndefined()
-  })
-
-  test("get a command that keeps the calls which were stated before", () => {
-    expect(noteAfter("kubectl set env deployment/front ORRERY_CALLS=db:5432")).toMatchObject({
-      command: "kubectl set env deployment/front ORRERY_CALLS=db:5432,orders:8080",
-    })
   })
 
   test.each([

@@ -5,12 +5,12 @@ import { expect, test } from "vitest"
 import { setUpComponents } from "../../../../dev/page-testing/components.ts"
 import type { CallNote } from "../../../../worker/protocol/call-note.ts"
 import { navigation } from "../../../navigation/navigate.ts"
+import { diagramView } from "../../../view-state/diagram-view.ts"
 import { CallNoteBar } from "./call-note-bar.tsx"
 
 setUpComponents()
 
-const command = "kubectl set env deployment/front ORRERY_CALLS=orders:8080"
-const uncalled = { type: "uncalled", services: ["orders", "db"], more: 2, command } as const
+const uncalled = { type: "uncalled", services: ["orders", "db"], more: 2 } as const
 
 function show(note: CallNote, type: "sandbox" | "scenario"): HTMLElement {
   navigation.setState({ screen: { type, status: "open", cluster: "c" } })
@@ -18,12 +18,11 @@ function show(note: CallNote, type: "sandbox" | "scenario"): HTMLElement {
   return screen.getByTestId("call-note")
 }
 
-test("the sandbox shows how to add a call on request", async () => {
+test("in the sandbox, the note leads to the map, where calls are added", async () => {
   const bar = show(uncalled, "sandbox")
   expect(bar.textContent).toContain("Nothing calls orders, db, and 2 more, so their failures lose no requests.")
-  expect(bar.textContent).not.toContain(command)
   await userEvent.click(screen.getByRole("button", { name: "Add a call" }))
-  expect(bar.textContent).toContain(command)
+  expect(diagramView.getState().view).toBe("application")
 })
 
 test.each<[CallNote, string]>([
