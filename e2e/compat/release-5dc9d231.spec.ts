@@ -114,7 +114,7 @@ if (isSampled(1, 2))
     }
 
     await expectLogged("manifest", 'ready [^}]*"seed":7')
-    await expect(frameOf("manifest").getByRole("tab", { name: "Application" })).toHaveAttribute("aria-selected", "true")
+    await expect(frameOf("manifest").getByRole("tab", { name: "Map" })).toHaveAttribute("aria-selected", "true")
     const runButtons = page.getByRole("button", { name: /^Run/ })
     await expect(runButtons).toHaveCount(1)
     await press("more")

@@ -15,13 +15,13 @@ import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts
 import { viewControlPlane, viewEtcd } from "../../../../worker/views/control-plane-view.ts"
 import { viewGraph } from "../../../../worker/views/graph/graph.ts"
 import { viewMachines } from "../../../../worker/views/machine/machine-view.ts"
+import { MapFeed } from "../../../../worker/views/map/map-feed.ts"
 import { viewNetwork } from "../../../../worker/views/network-view.ts"
 import { ObjectTracker } from "../../../../worker/views/object-changes.ts"
 import { viewPodDetail } from "../../../../worker/views/pod-detail.ts"
 import { VisitFeed } from "../../../../worker/views/visits/visit-feed.ts"
 import type { HeadlessCluster } from "../../../../world/cluster/headless-cluster.ts"
 import { etcdSnapshot } from "../../../../world/cluster/observe.ts"
-import { applicationSubject, shownGraph } from "../application/layout.ts"
 import { geometryOf } from "../canvas/geometry.ts"
 import { placeNotes } from "../canvas/notes.ts"
 import { outOfView, revealingAll } from "../canvas/viewport.ts"
@@ -30,21 +30,21 @@ import type { ClusterFacts } from "../cluster/facts.ts"
 import { clusterSubject } from "../cluster/layout.ts"
 import { controlPlaneSubject } from "../control-plane/layout.ts"
 import { displayOf, type Display } from "../direction.ts"
+import { contains, faultsOf, spansOf, textsOf } from "../fixtures/layout-faults.ts"
 import { machineSubject } from "../machine/layout.ts"
+import { systemOfGraph, type MapFacts } from "../map/facts.ts"
 import { networkSubject } from "../network/layout.ts"
 import { capacityOf } from "../overview/grid.ts"
 import { gridOf } from "../overview/layout.ts"
 import { podSubject } from "../pod/layout.ts"
-import { overlaps, segmentsOf, type Rect, type Size } from "../rect.ts"
+import { overlaps, segmentsOf, type Size } from "../rect.ts"
 import { noVisits } from "../visits/flow-links.ts"
-import type { Span } from "./content.ts"
 import { level } from "./density.ts"
 import { layOut, type Layout, type Subject } from "./layout.ts"
-import type { Box } from "./sheet.ts"
-import { textWidth } from "./text-width.ts"
-import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
 
 initMessages(en)
+// The map adds its own messages as it loads.
+const [{ mapSubject }, { modelOf }] = await Promise.all([import("../map/layout.ts"), import("../map/model.ts")])
 
 const laptop = { width: 928, height: 590 }
 const aboveTerminal = { width: 928, height: 355 }
@@ -63,49 +63,8 @@ const panes: Readonly<Record<string, Size>> = {
   phone: { width: 390, height: 330 },
 }
 
-const contains = (outer: Rect, inner: Rect): boolean =>
-  inner.x >= outer.x &&
-  inner.y >= outer.y &&
-  inner.x + inner.width <= outer.x + outer.width &&
-  inner.y + inner.height <= outer.y + outer.height
-
-const spansOf = ({ lines }: Box): readonly Span[] =>
-  lines.flatMap(({ phrases }) => phrases.flatMap(({ spans }) => spans))
-
-const textsOf = (box: Box): readonly string[] =>
-  spansOf(box).flatMap((span) => (span.type === "text" ? [span.text + (span.rest ?? "")] : []))
-
-/** A word of a name that is wider than this may be broken. */
-const wordWidthMax = 72
-
-/** Everything that is wrong with a layout. */
-function faultsOf({ boxes, width, height, level: detail }: Layout): readonly string[] {
-  const byId = new Map(boxes.map((box) => [box.id, box]))
-  const faults = byId.size < boxes.length ? ["two boxes have one id"] : []
-  for (const [index, box] of boxes.entries()) {
-    const { id, rect, lines, padding, lead, object, parent } = box
-    for (const other of boxes.slice(0, index))
-      if (other.id !== parent && !(box.isOverlay && other.subject) && overlaps(rect, other.rect))
-        faults.push(`${id} overlaps ${other.id}`)
-    const frame = parent === undefined ? { x: 0, y: 0, width, height } : byId.get(parent)?.rect
-    if (!frame || !contains(frame, rect)) faults.push(`${id} is outside ${parent ?? "the view"}`)
-    const room = rect.width - padding.left - padding.right - (lead ? spanWidth(lead) + phraseGap : 0)
-    if (lines.some(({ phrases, indent }) => indent + rowWidth(phrases) > room))
-      faults.push(`${id} is narrower than a line`)
-    if (spansOf(box).some((span) => span.type === "text" && span.size < 13)) faults.push(`${id} has small text`)
-    const words = object?.name.split(/[-.]/) ?? []
-    // A Pod's card may leave out the middle of its name or at last its suffix, and a ReplicaSet's its name during a rollout.
-    const needed = id.startsWith("pods/")
-      ? [words[0], detail < level.packed && words.at(-1)]
-      : id.startsWith("replicasets/")
-        ? []
-        : words
-    for (const word of needed)
-      if (word && textWidth(word, 13, "bold") <= wordWidthMax && !textsOf(box).some((text) => text.includes(word)))
-        faults.push(`${id} breaks or drops "${word}"`)
-  }
-  return faults
-}
+const mapOf = (facts: Pick<MapFacts, "graph" | "appearances" | "visits" | "system" | "display">): Subject =>
+  mapSubject(modelOf({ ...facts, named: [], toggled: new Map(), offersVisitors: false }))
 
 function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Record<string, Subject>> {
   const objects = new ObjectTracker(kernel.setup.epochMicros)
@@ -119,11 +78,19 @@ function subjectsOf({ kernel }: HeadlessCluster, display: Display): Readonly<Rec
   const nodes = new Map(objects.nodeViews().map((node) => [node.name, node]))
   const appearances = appearancesOf(t, graph)
   const detail = viewPodDetail(objects, cardSnapshot(kernel), undefined, hidden, {})
-  const { visits } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
+  const { visits, traffic } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
+  const { map } = new MapFeed().take({
+    objects,
+    cluster: cardSnapshot(kernel),
+    graph,
+    traffic,
+    speed: 0,
+    wallMillis: 0,
+  })
   const common = { appearances, visits, named: [] }
   return {
     cluster: clusterSubject({ ...common, hosts, nodes, graph, etcd }),
-    application: applicationSubject({ ...common, graph: shownGraph(graph, display), isSampled: false }),
+    ...(map && { application: mapOf({ ...common, graph, system: map, display }) }),
     ...(detail && { pod: podSubject({ detail, appearance: appearances.get(detail.object.key), services: ["web"] }) }),
     machine: machineSubject(
       viewMachines(kernel, display).flatMap((machine) =>
@@ -164,7 +131,7 @@ describe("the states of a lesson", () => {
               const name = `${view}, ${mode}, ${size}`
               const layout = layOut(subject, previous.get(name), { t, display, pane })
               previous.set(name, layout)
-              for (const fault of faultsOf(layout)) faults.add(`${name}: ${fault}`)
+              for (const fault of faultsOf(layout, { isMap: view === "application" })) faults.add(`${name}: ${fault}`)
             }
       }
       const solution = attemptsIn(files).attempts.filter(({ file }) => file === "solve.txt")
@@ -302,11 +269,12 @@ describe("a random cluster @slow", () => {
         (nodes, first, second, pane, display) => {
           for (const subjectOf of [
             clusterSubject,
-            (facts: ClusterFacts) => applicationSubject({ ...facts, isSampled: false }),
+            (facts: ClusterFacts) => mapOf({ ...facts, system: systemOfGraph(facts.graph), display }),
           ]) {
             const before = layOut(subjectOf(factsOf(nodes, first)), undefined, { t, display, pane })
             const after = layOut(subjectOf(factsOf(nodes, second)), before, { t, display, pane })
-            expect([...faultsOf(before), ...faultsOf(after)]).toEqual([])
+            const options = { isMap: subjectOf !== clusterSubject }
+            expect([...faultsOf(before, options), ...faultsOf(after, options)]).toEqual([])
           }
         },
       ),
@@ -401,15 +369,13 @@ test.each(Object.entries(panes))("a workload's calls are one line that crosses n
     to: "services/default/api",
     isFailing: n === 10,
   }))
-  const facts = { ...plain, graph: { ...plain.graph, calls }, isSampled: false }
-  for (const subject of [clusterSubject(facts), applicationSubject(facts)]) {
-    const { wires, boxes, width } = layOut(subject, undefined, { t, display: displayOf(), pane })
-    const lines = wires.filter(({ purpose }) => purpose === "call")
-    const segments = lines.flatMap(({ points }) => segmentsOf(points))
-    expect(lines).toMatchObject([{ state: "broken" }])
-    expect(boxes.filter(({ object, rect }) => object && segments.some((each) => overlaps(each, rect)))).toEqual([])
-    expect(width).toBeLessThanOrEqual(pane.width)
-  }
+  const subject = clusterSubject({ ...plain, graph: { ...plain.graph, calls } })
+  const { wires, boxes, width } = layOut(subject, undefined, { t, display: displayOf(), pane })
+  const lines = wires.filter(({ purpose }) => purpose === "call")
+  const segments = lines.flatMap(({ points }) => segmentsOf(points))
+  expect(lines).toMatchObject([{ state: "broken" }])
+  expect(boxes.filter(({ object, rect }) => object && segments.some((each) => overlaps(each, rect)))).toEqual([])
+  expect(width).toBeLessThanOrEqual(pane.width)
 })
 
 test("a node's meter has a block for each Pod, and the outline of one that does not fit", () => {
