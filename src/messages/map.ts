@@ -63,8 +63,8 @@ export const systemMap = {
     callsFail: "{{name}} gets errors from {{callee}}",
     waits: "{{name}} cannot start without {{callee}}",
   },
-  moreFaults_one: "One other card is at fault too.",
-  moreFaults_other: "{{count}} other cards are at fault too.",
+  moreFaults_one: "There is one other fault.",
+  moreFaults_other: "There are {{count}} other faults.",
   why: "Why?",
   spoken: {
     exposed: "It is exposed as {{type}}",

@@ -184,4 +184,4 @@ function merged(calls: readonly Call[]): readonly Call[] {
 
 /** The host of a call for a log or a notice. What a Secret has is shown only if it is a name in the cluster. */
 export const shownHost = ({ kind, address: { origin } }: Call, host: string): string =>
-  kind === "outside" && origin.source?.kind === "Secret" ? `the address in ${origin.name}` : host
+  (kind === "outside" || kind === "unused") && origin.source?.kind === "Secret" ? `the address in ${origin.name}` : host

@@ -6,7 +6,6 @@ import { world } from "../../cluster/engine/world.ts"
 import { currentScreen, navigation } from "../../navigation/navigate.ts"
 import { lessonOn } from "../../navigation/screen.ts"
 import { forgetVisitedViews, showDefaultView } from "../../view-state/diagram-view.ts"
-import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
 
 function currentArrangement(): Arrangement {
   const screen = currentScreen()
@@ -32,7 +31,6 @@ export function arrangePanesByActivity(): void {
     }
     if (isGuided(before) && lesson === undefined) showDefaultView()
     forgetVisitedViews()
-    forgetOpenedCards()
     arrangePanes(arrangement)
     resetInspection()
   }

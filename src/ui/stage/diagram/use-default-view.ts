@@ -1,27 +1,40 @@
 import { useEffect } from "react"
+import type { GraphObject } from "../../../worker/protocol/diagram.ts"
+import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
 import { follow } from "../../cluster/engine/connection.ts"
-import { useWorld } from "../../cluster/engine/world.ts"
+import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useScreen } from "../../navigation/navigate.ts"
-import { showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
+import { diagramView, showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
+import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
 import { useDirection } from "./direction.ts"
 
 /** The Cluster view draws each workload three times, and is hard to read with more than this. */
 const clusterWorkloadsMax = 5
 
-/** Opens the map for a system that is too large for the Cluster view, unless a view or its parts have been chosen. */
+const isOwnWorkload = ({ role, namespace }: GraphObject): boolean =>
+  role === "workload" && !isSystemNamespace(namespace)
+
+/**
+ * Opens the map for a system that is too large for the Cluster view, unless a view or its parts have been chosen. It
+ * then stays until another cluster opens, also if workloads go.
+ */
 export function useMapForLargeSystems(): void {
   const isChosen = useDiagramView((state) => state.isChosen)
-  const isDirected = useDirection(({ isPartial }) => isPartial)
   const isLesson = useScreen(({ type }) => type === "lesson")
+  const isDirected = useDirection(({ isPartial }) => isPartial) || isLesson
   const isLarge = useWorld(
-    ({ diagram }) =>
-      (diagram.graph?.objects ?? []).filter(({ role }) => role === "workload").length > clusterWorkloadsMax,
+    ({ diagram }) => (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
   )
   useEffect(() => {
-    if (isChosen) return
-    const opensMap = isLarge && !isDirected && !isLesson
-    showDefaultView(opensMap ? "application" : "cluster")
+    if (isChosen || !(isLarge || isDirected)) return
+    showDefaultView(isDirected ? "cluster" : "application")
     // The command that made the system large runs in slow motion, for messages that the map does not draw.
-    if (opensMap) follow(false)
-  }, [isChosen, isLarge, isDirected, isLesson])
+    if (!isDirected) follow(false)
+  }, [isChosen, isLarge, isDirected])
 }
+
+world.subscribe(({ booted }, before) => {
+  if (booted === before.booted) return
+  forgetOpenedCards()
+  if (!diagramView.getState().isChosen) showDefaultView()
+})

@@ -188,7 +188,10 @@ export function replaceMatchingText(expected: string, text: string): void {
 /** Changes the text of every tab, as after a command whose effect the manifests should keep. */
 export function changeOpenTexts(change: (text: string) => string): void {
   const { scratch, tabs } = draft.getState()
-  draft.setState({ scratch: change(scratch), tabs: tabs.map((tab) => ({ ...tab, text: change(tab.text) })) })
+  draft.setState({
+    scratch: change(scratch),
+    tabs: tabs.map((tab) => (isCopy(tab) ? tab : { ...tab, text: change(tab.text) })),
+  })
   showBuffer(draft.getState().path)
 }
 

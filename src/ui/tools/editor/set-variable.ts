@@ -8,6 +8,8 @@ export interface NamedContainer {
   readonly name: string
   readonly namespace: string
   readonly container: string
+  /** Whether another namespace has a workload of this name, which a manifest without a namespace may then be for. */
+  readonly hasNamesake?: boolean
 }
 
 type Collection = YAMLMap | YAMLSeq
@@ -66,11 +68,15 @@ function remove(text: string, { items, flow }: Collection, item: unknown): strin
     : spliced(text, text.slice(0, startOf(item)).search(/\r?\n.*$/), lineEndAfter(text, end), "")
 }
 
-function containerIn(text: string, { kind, name, namespace, container }: NamedContainer): YAMLMap | undefined {
+function containerIn(
+  text: string,
+  { kind, name, namespace, container, hasNamesake }: NamedContainer,
+): YAMLMap | undefined {
   const document = parseDocument(text, { version: "1.1", uniqueKeys: false, logLevel: "silent" })
   const isMeant =
     document.errors.length === 0 && document.get("kind") === kind && document.getIn(["metadata", "name"]) === name
-  if (!isMeant || (document.getIn(["metadata", "namespace"]) ?? namespace) !== namespace) return undefined
+  if (!isMeant || (document.getIn(["metadata", "namespace"]) ?? (hasNamesake ? "default" : namespace)) !== namespace)
+    return undefined
   const podSpec = [...(kind === "CronJob" ? ["spec", "jobTemplate"] : []), "spec", "template", "spec"]
   return ["containers", "initContainers"]
     .map((list) => document.getIn([...podSpec, list]))
@@ -79,14 +85,26 @@ function containerIn(text: string, { kind, name, namespace, container }: NamedCo
     .find((each) => each.get("name") === container)
 }
 
-function inDocument(text: string, target: NamedContainer, name: string, value: string | undefined): string {
+/** A value, or a function of the one that the text has. Undefined removes the variable. */
+type Change = string | undefined | ((written: string | undefined) => string | undefined)
+
+function inDocument(text: string, target: NamedContainer, name: string, change: Change): string {
   const container = containerIn(text, target)
   const field = container?.items.find(({ key }) => isScalar(key) && key.value === "env")
   const list: unknown = field?.value
-  // A list with an anchor, or an alias of one, belongs to other containers too.
-  if (!container || (isNode(list) && !isScalar(list) && (!isSeq(list) || list.anchor))) return text
+  // What has an anchor, or comes through an alias or a merge key, belongs to other containers too.
+  const isMerged = container?.items.some(({ key }) => isScalar(key) && key.source === "<<")
+  if (
+    !container ||
+    container.anchor ||
+    (isMerged && !field) ||
+    (isNode(list) && !isScalar(list) && (!isSeq(list) || list.anchor))
+  )
+    return text
   const items = isSeq(list) ? list.items : []
   const known = items.find((item) => isMap(item) && item.get("name") === name)
+  const present = isMap(known) ? known.get("value") : undefined
+  const value = typeof change === "function" ? change(typeof present === "string" ? present : undefined) : change
   if (value === undefined) {
     if (!known || !isSeq(list)) return text
     return items.length > 1 ? remove(text, list, known) : remove(text, container, field)
@@ -112,15 +130,15 @@ function inDocument(text: string, target: NamedContainer, name: string, value: s
   return field ? replace(text, container, field, whole) : append(text, container, whole)
 }
 
-/** Without a `value`, the variable is removed. A text that lacks the container stays as it is. */
-export function withVariable(text: string, target: NamedContainer, name: string, value: string | undefined): string {
+/** A text that lacks the container stays as it is. */
+export function withVariable(text: string, target: NamedContainer, name: string, change: Change): string {
   let [changed, position] = ["", 0]
   for (const document of splitDocuments(text).map((each) => each.text.trimEnd())) {
     const start = text.indexOf(document, position)
     if (start < 0) continue
     changed +=
       text.slice(position, start) +
-      (document.includes(target.name) ? inDocument(document, target, name, value) : document)
+      (document.includes(target.name) ? inDocument(document, target, name, change) : document)
     position = start + document.length
   }
   return changed + text.slice(position)

@@ -81,7 +81,9 @@ export class VisitFeed {
       if (loss) this.#losses.add(loss, request.endedAt)
       else if (journey.outcome === "served") this.#losses.addServed(journey)
       else return []
-      return { ...journey, name: request.name, failure: loss?.failure }
+      // A status such as 404 is a fault of the request or its route, and not of the server that answers.
+      const isAnswer = loss?.status !== undefined && loss.status < 500
+      return { ...journey, name: request.name, failure: isAnswer ? undefined : loss?.failure }
     })
     const sent = this.#log.takeCounts().flatMap(({ source: address, to, name, count }) => {
       const source = book().at({ address, port: 0 })?.id

@@ -10,28 +10,29 @@ interface Staging {
   readonly direction: Direction
 }
 
-/** The kinds that only the Application view draws. */
-const applicationKinds = [
+/** The map draws these, and shows how their fault reached the visitors. */
+const mapKinds = [
+  /^(deployments|statefulsets|daemonsets|jobs|services|ingresses|httproutes|gateways)\b/,
   /^(configmaps|secrets|networkpolicies|poddisruptionbudgets|horizontalpodautoscalers|resourcequotas)\b/,
   /^(roles|rolebindings|clusterroles|clusterrolebindings|serviceaccounts)\b/,
   /^(persistentvolume|cronjobs|referencegrants)/,
 ]
 
-const needsApplicationView = (key: string): boolean => applicationKinds.some((kinds) => kinds.test(key))
+const isOnMap = (key: string): boolean => mapKinds.some((kinds) => kinds.test(key))
 
-const clusterKinds = /^(deployments|statefulsets|daemonsets|jobs|pods|services|ingresses|httproutes|gateways|nodes)\b/
+const clusterKinds = /^(pods|nodes)\b/
 
 const keyOf = (culprit: Culprit): string | undefined =>
   culprit.type === "object" ? culprit.key : culprit.type === "machine" ? culprit.name : undefined
 
 /** `affected` are the keys of what broke, which is drawn even in a hidden namespace. */
 export function stagingOf(culprits: readonly Culprit[], affected: readonly string[], note: string): Staging {
-  const isDrawn = (key: string): boolean => !key.includes("/") || clusterKinds.test(key) || needsApplicationView(key)
+  const isDrawn = (key: string): boolean => !key.includes("/") || clusterKinds.test(key) || isOnMap(key)
   const card = culprits.flatMap((culprit) => keyOf(culprit) ?? []).find(isDrawn)
   const isControlPlane = card?.replace(/^nodes\//, "").startsWith("control-plane") === true
   const extra: readonly DiagramPart[] = isControlPlane ? ["control-plane"] : []
   return {
-    view: needsApplicationView(card ?? "") ? "application" : "cluster",
+    view: isOnMap(card ?? "") ? "application" : "cluster",
     card,
     direction: {
       show: ["nodes", "workloads", "services", "routes", "users", ...extra],

@@ -1,7 +1,7 @@
 import { useEffect } from "react"
 import type { ScenarioRunView } from "../../../../worker/protocol/scenario.ts"
 import { chooseDisplay } from "../../../stage/diagram/direction.ts"
-import { diagramView, showView, setGraphOptions } from "../../../view-state/diagram-view.ts"
+import { diagramView, showDefaultView, showView, setGraphOptions } from "../../../view-state/diagram-view.ts"
 
 /** Long enough that the start of an incident stays in the graphs until its end. */
 const rangeMinutes = 60
@@ -19,7 +19,7 @@ export function useDashboard({ status, alerts, diagram }: ScenarioRunView): void
   const hasAlerts = alerts !== undefined
   useEffect(
     () => () => {
-      if (hasAlerts && diagramView.getState().view === "metrics") showView("cluster")
+      if (hasAlerts && diagramView.getState().view === "metrics") showDefaultView()
     },
     [hasAlerts],
   )

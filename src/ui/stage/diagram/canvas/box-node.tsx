@@ -117,7 +117,7 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
       type="button"
       aria-label={description}
       aria-pressed={disclosure === "onClick" ? undefined : button.isPressed}
-      aria-expanded={disclosure === "onClick" ? false : undefined}
+      aria-expanded={disclosure === "onClick" || disclosure === "open" ? disclosure === "open" : undefined}
       title={description}
       tabIndex={button.isTabStop ? 0 : -1}
       data-card={id}

@@ -71,6 +71,9 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
   const titleRoom = ({ title, firstRank }: Pick<Band, "title" | "firstRank">, rank: number): number =>
     title && rank === firstRank ? across(title) + 4 : 0
 
+  // Without a frame, the free room of the outermost cards lies outside the band.
+  const insetOf = (title: Band["title"]): number => (title ? framePadding / 2 : -spacing / 2)
+
   const bands: Band[] = []
   for (const area of new Set(graph.nodes.map((node) => node.area ?? ""))) {
     const isMember = ({ node }: Item): boolean => (node?.area ?? "") === area && node !== undefined && !node.isEntrance
@@ -80,9 +83,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
     ]
     const card = firstRank < 0 ? undefined : titleOf?.(area)
     const title = card && { card, width: sheet.naturalWidth(card), height: sheet.heightOf(card, Infinity) }
-    const needs = ranking.ranks.map(
-      (rank, i) => lengthOf(slotsIn(rank, area)) - spacing + titleRoom({ title, firstRank }, i),
-    )
+    const needs = ranking.ranks.map((rank, i) => lengthOf(slotsIn(rank, area)) + titleRoom({ title, firstRank }, i))
     const start = bands.length > 0 ? (bands.at(-1)?.end ?? 0) + Math.max(spacing, framePadding) : 0
     bands.push({
       area,
@@ -90,7 +91,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
       firstRank,
       lastRank,
       start,
-      end: start + Math.max(0, ...needs) + (title ? 2 * framePadding : 0),
+      end: start + Math.max(0, Math.max(...needs) + 2 * insetOf(title)),
     })
   }
   const margin = bands.some(({ title }) => title) ? framePadding : 0
@@ -111,7 +112,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
     const ranks = orderedRanks(ranking, graph.keepsOrder)
     const strips = ranks.flatMap((rank, i) =>
       bands.map((band): Strip => {
-        const inset = (band.title ? framePadding : 0) - spacing / 2
+        const inset = insetOf(band.title)
         return {
           slots: slotsIn(rank, band.area),
           start: band.start + inset + titleRoom(band, i),

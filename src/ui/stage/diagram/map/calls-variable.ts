@@ -15,7 +15,7 @@ export function withCall(
     .filter(Boolean)
   const isOwn = (entry: string): boolean => [address, ...entries].includes(nameOf(entry).replace(/(?<=:\/\/).*@/, ""))
   // An earlier entry may have a protocol or a path.
-  const name = nameOf(all.find(isOwn) ?? address)
+  const name = nameOf(all.find(isOwn) ?? entries[0] ?? address)
   const entry = kind === undefined ? [] : kind === "needed" ? name : `${name}=${kind}`
   const position = all.some(isOwn) ? all.findIndex(isOwn) : all.length
   return [...all.slice(0, position), entry, ...all.slice(position).filter((each) => !isOwn(each))].flat().join(",")

@@ -1,5 +1,5 @@
 import { X } from "lucide-react"
-import { useEffect, useRef, type ReactNode } from "react"
+import { useEffect, useRef, useState, type ReactNode } from "react"
 import { baseName } from "../../../../core/base/base-name.ts"
 import {
   arrowId,
@@ -41,6 +41,8 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
   const isMeasured = useCan("seeCauses") && kind !== "outside" && kind !== "unused"
   const names = { from: baseName(from), to: calleeName(call, system) }
   const isEditable = canEdit && variableOf(call, system) !== undefined
+  // The list shows the choice at once, so that arrow keys can go on from it.
+  const [wanted, setWanted] = useState<{ readonly of: MapCall; readonly kind: string }>()
   const group = useRef<HTMLFieldSetElement>(null)
   // The card's menu, from which a keyboard chooses the call, first gives the focus back to the card.
   useEffect(() => void requestAnimationFrame(() => group.current?.focus()), [id])
@@ -75,14 +77,15 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
         <select
           aria-label={mapText("call>kind")}
           className="map-select"
-          value={kind}
-          onChange={({ currentTarget: { value } }) =>
+          value={wanted?.of.id === id && wanted.of.kind === kind ? wanted.kind : kind}
+          onChange={({ currentTarget: { value } }) => {
+            setWanted({ of: call, kind: value })
             void changeCall(
               call,
               system,
               callKinds.find((each) => each === value),
             )
-          }
+          }}
         >
           {kinds.map((each) => (
             <option key={each} value={each}>

@@ -25,13 +25,22 @@ export function useCanEditCalls(): boolean {
   return useScreen(({ type }) => type === "sandbox") && !isEmbedded && !hasGoals
 }
 
+/** The values that were just written, by workload and container. The map has them only a moment later. */
+const justWritten = new Map<string, string>()
+const mapDelayMillis = 1_500
+
 async function writeVariable(
   workload: string,
-  { container, hasSiblings }: CallsVariable,
-  value: string,
+  variable: CallsVariable,
+  edit: (value: string) => string,
 ): Promise<void> {
-  const { kind, name, namespace } = world.getState().resources.get(workload) ?? {}
+  const { resources } = world.getState()
+  const { kind, name, namespace } = resources.get(workload) ?? {}
   if (!kind || !name || !namespace) return
+  const { container, hasSiblings } = variable
+  const key = `${workload} ${container}`
+  const value = edit(justWritten.get(key) ?? variable.value)
+  justWritten.set(key, value)
   const line = quoted([
     "kubectl",
     "set",
@@ -41,11 +50,19 @@ async function writeVariable(
     ...(hasSiblings ? ["-c", container] : []),
     value === "" ? `${callsVariable}-` : `${callsVariable}=${value}`,
   ])
-  const [result, { withVariable }] = await Promise.all([runLine(line), import("../../../tools/editor/set-variable.ts")])
-  if (result?.exit === 0)
-    changeOpenTexts((text) =>
-      withVariable(text, { kind, name, namespace, container }, callsVariable, value || undefined),
-    )
+  const result = await runLine(line)
+  setTimeout(() => justWritten.get(key) === value && justWritten.delete(key), result?.exit === 0 ? mapDelayMillis : 0)
+  if (result?.exit !== 0) return
+  const { withVariable } = await import("../../../tools/editor/set-variable.ts")
+  const hasNamesake = [...resources.values()].some(
+    (each) => each.kind === kind && each.name === name && each.key !== workload,
+  )
+  // The text may have entries that were typed and not yet applied.
+  const change = (written: string | undefined): string | undefined =>
+    (written === undefined ? value : edit(written)) || undefined
+  changeOpenTexts((text) =>
+    withVariable(text, { kind, name, namespace, container, hasNamesake }, callsVariable, change),
+  )
 }
 
 export const variableOf = ({ from, source }: MapCall, { workloads }: SystemMap): CallsVariable | undefined =>
@@ -54,7 +71,8 @@ export const variableOf = ({ from, source }: MapCall, { workloads }: SystemMap):
 /** Without a `kind`, a call that the user has added is removed. */
 export async function changeCall(call: MapCall, system: SystemMap, kind: CallKind | undefined): Promise<void> {
   const variable = variableOf(call, system)
-  if (variable && call.source) await writeVariable(call.from, variable, withCall(variable.value, call.source, kind))
+  const { source } = call
+  if (variable && source) await writeVariable(call.from, variable, (value) => withCall(value, source, kind))
 }
 
 /** Returns why the call cannot be added, if so. One that is there already is chosen instead. */
@@ -71,6 +89,6 @@ export function addCall(from: string, to: string, system: SystemMap): string | u
   if (!service) return mapText("add>noService", { name: baseName(to) })
   const host = service.namespace === from.split("/")[1] ? service.name : `${service.name}.${service.namespace}`
   const source: Pick<CallSource, "address" | "entries"> = { address: `${host}:${service.port}`, entries: [] }
-  void writeVariable(from, variable, withCall(variable.value, source, "needed"))
+  void writeVariable(from, variable, (value) => withCall(value, source, "needed"))
   return undefined
 }

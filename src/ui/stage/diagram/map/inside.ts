@@ -1,5 +1,6 @@
 // What an open card has inside, and which of it is joined by lines.
 import type { GraphEdge, GraphObject } from "../../../../worker/protocol/diagram.ts"
+import { isSubject } from "../direction.ts"
 import type { DrawnLink, Graph } from "../layered/graph.ts"
 import type { Chain } from "./attachments.ts"
 import type { MapFacts } from "./facts.ts"
@@ -57,9 +58,10 @@ export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[]):
   const ownerRank = ({ key }: GraphObject): number =>
     unit.revisions.findIndex((owner) => owner.key === ownerOf.get(key))
   const pods = sampleOf(unit.pods).toSorted((a, b) => ownerRank(a) - ownerRank(b))
-  // A claim stands beside the Pods that use it, as does everything of a Pod without an owner.
+  // A claim stands beside the Pods that use it. So does an account in a lesson on those, and all that a lone Pod uses.
   const isOfPods = ({ ties, objects }: Chain): boolean =>
     unit.object.role === "pod" ||
+    (isSubject(facts.display, "rbac") && objects.some(({ kind }) => kind === "ServiceAccount")) ||
     (objects.some(({ kind }) => kind === "PersistentVolumeClaim") &&
       ties.some(({ from }) => pods.some(({ key }) => key === from)))
   const objectsIn = (own: readonly Chain[]): readonly GraphObject[] => own.flatMap(({ objects }) => objects)

@@ -1,5 +1,5 @@
 import { Plus, X } from "lucide-react"
-import { useState, type ReactNode } from "react"
+import { useRef, useState, type ReactNode } from "react"
 import { baseName } from "../../../../core/base/base-name.ts"
 import { cardOfStop, type Trouble } from "../../../../worker/protocol/map.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
@@ -29,14 +29,23 @@ const linkStyle = "rounded text-accent underline"
 export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
   const { system, chosenCall } = model.facts
   const [isAdding, setIsAdding] = useState(false)
+  const addButton = useRef<HTMLButtonElement>(null)
+  const close = (): void => {
+    setIsAdding(false)
+    requestAnimationFrame(() => addButton.current?.focus())
+  }
+  const dismiss = (): void => {
+    onDismiss()
+    close()
+  }
   const chosen = system.calls.find(({ id }) => id === chosenCall)
   const content = (): ReactNode => {
-    if (isAdding && onAdd) return <AddCall model={model} onAdd={onAdd} onClose={() => setIsAdding(false)} />
+    if (isAdding && onAdd) return <AddCall model={model} onAdd={onAdd} onClose={close} />
     if (refusal)
       return (
         <>
           <p role="alert">{refusal}</p>
-          <IconButton icon={X} label={mapText("call>close")} onClick={onDismiss} />
+          <IconButton icon={X} label={mapText("call>close")} onClick={dismiss} />
         </>
       )
     if (chosen) return <ChosenCall call={chosen} system={system} canEdit={onAdd !== undefined} />
@@ -51,6 +60,7 @@ export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
         {onAdd && (
           <button
             type="button"
+            ref={addButton}
             className="diagram-button in-data-presenting:hidden"
             data-testid="add-call"
             onClick={() => setIsAdding(true)}
@@ -75,7 +85,7 @@ function Cause({ cause, troubles }: { readonly cause: Trouble; readonly troubles
   const others = troubles.filter(({ role }) => role !== "affected").length - 1
   return (
     <p data-testid="map-cause">
-      <span className="font-medium" data-spoken>
+      <span className="font-medium" data-spoken-changes>
         {troubleSentence(cause, cause.reachesVisitors)}
       </span>{" "}
       {others > 0 && <span className="text-muted">{mapText("moreFaults", { count: others })} </span>}
@@ -125,7 +135,7 @@ function Hint({ model, canEdit }: { readonly model: MapModel; readonly canEdit: 
   const outside = calls.filter(({ kind }) => kind === "outside")
   const wordsOf = (): string => {
     if (uncalled.length > 0) return `${mapText("hint>uncalled", { names })} ${mapText("hint>drag")}`
-    if (calls.length === outside.length) return seesGates ? mapText("hint>none") : ""
+    if (!model.graph.links.some(({ wire }) => wire.choice)) return seesGates ? mapText("hint>none") : ""
     if (calls.some(({ isDoubtful }) => isDoubtful)) return mapText("hint>doubtful")
     return mapText(seesGates ? "hint>calls" : "hint>hidden")
   }

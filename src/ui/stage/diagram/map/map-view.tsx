@@ -1,4 +1,4 @@
-import { use, useMemo, useState, type ReactNode } from "react"
+import { use, useCallback, useMemo, useState, type ReactNode } from "react"
 import { useCan, useShowsOnlyListed } from "../../../cluster/engine/policy.ts"
 import { useScreen } from "../../../navigation/navigate.ts"
 import { sendTo } from "../../../tools/actions/send-traffic.ts"
@@ -55,6 +55,7 @@ function SystemMap({ model }: { readonly model: MapModel }): ReactNode {
     useCanEditCalls() && !isOtherBranch && facts.system.workloads.some(({ editable }) => editable.length > 0)
   const [refusal, setRefusal] = useState<string>()
   const add = (from: string, to: string): void => setRefusal(from === to ? undefined : addCall(from, to, facts.system))
+  const connects = useCallback((id: string) => units.some(({ key }) => key === id), [units])
   const gestures: Gestures = {
     onCardClick({ id }) {
       const target = entrances.find((each) => each.id === id)?.offer?.target
@@ -66,10 +67,10 @@ function SystemMap({ model }: { readonly model: MapModel }): ReactNode {
       chooseCall(id)
     },
     ...(canEdit && {
-      connects: (id) => units.some(({ key }) => key === id),
+      connects,
       onConnect(from, to) {
         const callee = nodeOf.get(to)
-        if (callee && units.some(({ key }) => key === callee)) add(from, callee)
+        if (callee && connects(callee)) add(from, callee)
       },
     }),
   }

@@ -1,3 +1,4 @@
+import { isSubject } from "../direction.ts"
 import type { Graph } from "../layered/graph.ts"
 import { arrowsOf, collectorsOf } from "./arrows.ts"
 import { entranceNodes, type EntranceNode } from "./entrances.ts"
@@ -41,13 +42,15 @@ export function modelOf(facts: MapFacts): MapModel {
   const map = nodesOf(facts)
   const entrances = entranceNodes(facts, map)
   const stores = new Set(facts.system.workloads.flatMap(({ key, isStore }) => (isStore ? key : [])))
-  const isStore = ({ id }: MapNode): number => Number(stores.has(id))
+  // Stores come last. In a lesson on permissions, the accounts come first.
+  const isAboutAccounts = isSubject(facts.display, "rbac")
+  const rankOf = ({ id, type }: MapNode): number => (isAboutAccounts && type === "object" ? -1 : Number(stores.has(id)))
   return {
     ...map,
     facts,
     entrances,
     graph: {
-      nodes: [...entrances, ...map.nodes.toSorted((a, b) => isStore(a) - isStore(b))],
+      nodes: [...entrances, ...map.nodes.toSorted((a, b) => rankOf(a) - rankOf(b))],
       links: arrowsOf(facts, map, entrances),
     },
     insides: new Map(

@@ -26,6 +26,8 @@ export interface Widths {
   readonly open: number
 }
 
+/** A narrower Service, or a longer selector, would spread over many lines. */
+const selectorLimits = { widthMin: 140, lengthMax: 30 }
 const openPodWidths = { min: 340, max: 640 }
 /** A Pod's card has more on one line than the others. */
 const podWidthShare = 1.2
@@ -47,14 +49,25 @@ function podBlock(sheet: Sheet, facts: MapFacts, { pods }: Unit, appearance: App
   return cardBlock(sheet, cardAt, Math.round(widths.card * podWidthShare))
 }
 
+/** A Service keeps its selector where that is short, or is asked for. */
+function withFittingDetail({ display }: Sheet, appearance: Appearance, width: number): Appearance {
+  const { object } = appearance
+  const { ports, selector } =
+    (typeof object.detail === "object" && object.detail.say === "selector" && object.detail.about) || {}
+  const fits = width >= selectorLimits.widthMin && String(selector).length <= selectorLimits.lengthMax
+  if (selector === undefined || fits || display.facts.includes("labels")) return appearance
+  return { ...appearance, object: { ...object, detail: String(ports) } }
+}
+
 export function objectBlock(
   sheet: Sheet,
   appearance: Appearance,
   { card: width }: Widths,
   showsNamespace: boolean,
 ): Block {
-  const isBrief = sheet.density.level === level.packed && ["service", "revision"].includes(appearance.object.role)
-  return fittedBlock(sheet, objectCard(sheet, appearance, { isBrief, showsNamespace, width }), width)
+  const isBrief = sheet.density.level === level.packed && appearance.object.role === "revision"
+  const card = objectCard(sheet, withFittingDetail(sheet, appearance, width), { isBrief, showsNamespace, width })
+  return fittedBlock(sheet, card, width)
 }
 
 function headingOf(sheet: Sheet, appearance: Appearance, spoken: string): Card {
@@ -144,7 +157,7 @@ export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options
   const marks = present<Mark>(trouble && (trouble.role === "cause" ? "alert" : "affected"))
   return {
     width: width + 2 * padding,
-    height: top + sheet.hold(`${name} height`, body.height) + padding,
+    height: top + sheet.holdLoosely(`${name} height`, body.height) + padding,
     place(rect, parent) {
       sheet.group(key, rect, { frame: "group", marks }, parent)
       sheet.place(heading, { x: rect.x + padding, y: rect.y + density.padY, width }, key)

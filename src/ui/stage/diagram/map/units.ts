@@ -52,7 +52,9 @@ export function startsOpen({ display }: MapFacts, units: readonly Unit[]): boole
   const isAboutInside =
     display.facts.length > 0 ||
     (["replicasets", "config", "storage", "rbac"] as const).some((part) => isSubject(display, part))
-  return units.length <= (isAboutInside ? openMax.asSubject : openMax.usually)
+  // Without visitors, a route is shown for the Services that it names.
+  const isAboutRoutes = isSubject(display, "routes") && !display.parts.includes("users")
+  return units.length <= (isAboutInside || isAboutRoutes ? openMax.asSubject : openMax.usually)
 }
 
 /** A plural, such as "services", names all of that kind. */
