@@ -20,6 +20,7 @@ import { idle } from "./benches/idle.ts"
 import { incidentEngine } from "./benches/incident-engine.ts"
 import { incidents } from "./benches/incidents.ts"
 import { manifestTest } from "./benches/manifest-test.ts"
+import { map } from "./benches/map.ts"
 import { monitoring } from "./benches/monitoring.ts"
 import { kernelEvents } from "./benches/kernel-events.ts"
 import { opening } from "./benches/opening.ts"
@@ -63,6 +64,7 @@ const benches: readonly Bench[] = [
   ...terminal,
   ...traffic,
   ...calls,
+  ...map,
   ...programs,
 ]
 

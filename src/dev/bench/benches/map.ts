@@ -1,0 +1,82 @@
+import { join } from "node:path"
+import { pathToFileURL } from "node:url"
+import { seconds } from "../../../core/base/time.ts"
+import { boot } from "../../../world/cluster/headless-cluster.ts"
+import { defaultTopology } from "../../../world/cluster/topology.ts"
+import { MapWatcher } from "../../page-testing/map-watcher.ts"
+import { applyObjects, objectsOfWorkload } from "../../testing/systems.ts"
+import type { Bench, Measurement } from "../bench.ts"
+import { thisCheckout } from "../built-site.ts"
+import { median } from "../clusters.ts"
+import type * as MapLayout from "../map-layout.ts"
+import { callsOf, isStore, workloadNames } from "../map-system.ts"
+
+const rounds = 21
+
+async function bundledLayout(): Promise<typeof MapLayout> {
+  const { build } = await import("vite")
+  const outDir = join(thisCheckout, "node_modules/.cache/bench-map")
+  const rolldownOptions = { output: { entryFileNames: "map-layout.mjs" } }
+  await build({
+    configFile: false,
+    root: thisCheckout,
+    publicDir: false,
+    logLevel: "error",
+    build: { ssr: "src/dev/bench/map-layout.ts", outDir, rolldownOptions },
+  })
+  return import(pathToFileURL(join(outDir, "map-layout.mjs")).href)
+}
+
+function cpuMillisOf(work: () => void): number {
+  const before = process.threadCpuUsage()
+  work()
+  const { user, system } = process.threadCpuUsage(before)
+  return (user + system) / 1_000
+}
+
+/** Each round has other calls, so that no layout can reuse the work of an earlier one. */
+async function measureLayout(width: number, height: number): Promise<Measurement> {
+  const { layoutOf } = await bundledLayout()
+  const times = Array.from({ length: rounds }, (_, round) => {
+    const layOut = layoutOf(width + round, { width, height })
+    return { fresh: cpuMillisOf(layOut), again: cpuMillisOf(layOut) }
+  })
+  const [first = 0, ...later] = times.map(({ fresh }) => fresh)
+  const unchanged = median(times.map(({ again }) => again))
+  return { value: median(later), beside: { first, "slowest later": Math.max(...later), unchanged } }
+}
+
+function measureWorker(): Measurement {
+  const portOf = (position: number): number => (isStore(position) ? 6379 : 8080)
+  const calls = callsOf(1)
+  const workloads = workloadNames.map((name, position) => {
+    const callees = calls.filter(({ from }) => from === position).map(({ to }) => `${workloadNames[to]}:${portOf(to)}`)
+    const env = Object.fromEntries(callees.map((address, i) => [`CALLEE_${i}_ADDR`, address]))
+    return { name, port: portOf(position), env, ...(isStore(position) && { image: "redis:8" }) }
+  })
+  const cluster = boot(defaultTopology)
+  applyObjects(cluster, workloads.flatMap(objectsOfWorkload))
+  cluster.run(seconds(120))
+  const watcher = new MapWatcher(cluster)
+  watcher.sendVisitors("frontend:8080", 2)
+  const [first = 0, ...later] = Array.from({ length: rounds }, () => {
+    const { system } = watcher.after(1)
+    if (system.calls.length !== calls.length) throw new Error(`the map has ${system.calls.length} calls`)
+    return watcher.mapCpuMillis
+  })
+  return { value: median(later), beside: { first, "slowest later": Math.max(...later) } }
+}
+
+const layoutBench = (id: string, width: number, height: number): Bench => ({
+  id,
+  title: `Layout of a map with 25 workloads and 50 calls at ${width}×${height}`,
+  unit: "CPU ms",
+  aim: { atMost: 50 },
+  run: () => measureLayout(width, height),
+})
+
+export const map: readonly Bench[] = [
+  layoutBench("map-layout", 930, 407),
+  layoutBench("map-layout-projector", 1920, 960),
+  { id: "map-worker", title: "The worker's map of 25 workloads and 50 calls", unit: "CPU ms", run: measureWorker },
+]
