@@ -15,7 +15,7 @@ export interface SystemMap {
   readonly entrances: readonly MapEntrance[]
   readonly calls: readonly MapCall[]
   /** Empty while causes are hidden. The one that explains the most comes first. */
-  readonly troubles: readonly Trouble[]
+  readonly faults: readonly CardFault[]
   /** The visitors, browser or terminal whose latest requests fail, and the card at which they do. */
   readonly failingSources: readonly { readonly source: string; readonly card: string }[]
 }
@@ -73,7 +73,8 @@ export interface MapCall {
 export interface CallSource {
   /** "cart:7070" */
   readonly address: string
-  readonly container: string
+  /** Undefined if ORRERY_CALLS could not name the address without giving a Secret away. */
+  readonly container: string | undefined
   /** The variable, command or ConfigMap. */
   readonly origin: string
   readonly field: Field
@@ -83,7 +84,7 @@ export interface CallSource {
   readonly isAdded: boolean
 }
 
-export type TroubleName =
+export type FaultName =
   | "scaledToZero"
   | "noPods"
   | "starting"
@@ -96,6 +97,7 @@ export type TroubleName =
   | "wrongPort"
   | "portClosed"
   | "policy"
+  | "entrancePolicy"
   | "dnsPolicy"
   | "dnsDown"
   | "unreachable"
@@ -106,11 +108,11 @@ export type TroubleName =
   | "waits"
 
 /** What is wrong with one card. */
-export interface Trouble {
+export interface CardFault {
   readonly key: string
   /** "suspect" is a cause that may be none: it rests on a doubtful call, or ends by itself. */
   readonly role: "cause" | "suspect" | "affected"
-  readonly say: TroubleName
+  readonly say: FaultName
   readonly about: Values
   /** The words of a card that say more. */
   readonly detail?: Fact | undefined

@@ -64,8 +64,8 @@ export class DiagramFeed {
     ["firingAlerts", "[]"],
   ])
   #metrics = new MetricsFeed()
-  /** It lasts until a seek replaces the kernel, or another view is shown. */
-  #map: { readonly kernel: Kernel; readonly feed: MapFeed } | undefined
+  /** It lasts until a seek replaces the kernel, the policy changes or another view is shown. */
+  #map: { readonly kernel: Kernel; readonly limits: string; readonly feed: MapFeed } | undefined
   #graph: ObjectGraph | undefined
   #showsMachines = true
   #tables: ReturnType<typeof tablesIn> = new Map()
@@ -240,9 +240,11 @@ export class DiagramFeed {
 
   #takeMap(request: DiagramRequest, traffic: Traffic, speed: number, wallMillis: number): DiagramData {
     const { kernel } = this.#history.local
-    if (this.#map?.kernel !== kernel || !request.parts.includes("map")) this.#map = undefined
+    const limits = `${request.withoutCauses} ${request.withoutGates}`
+    if (this.#map?.kernel !== kernel || this.#map.limits !== limits || !request.parts.includes("map"))
+      this.#map = undefined
     if (!request.parts.includes("map") || !this.#graph) return {}
-    this.#map ??= { kernel, feed: createMapFeed() }
+    this.#map ??= { kernel, limits, feed: createMapFeed() }
     const cluster = this.#showsMachines ? cardSnapshot(kernel) : apiSnapshot(kernel)
     return this.#map.feed.take({
       ...request,

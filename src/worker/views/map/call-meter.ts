@@ -12,9 +12,11 @@ interface Ends {
 export interface Sample extends Ends {
   readonly sentAt: Micros
   readonly failure: Loss["failure"] | undefined
+  /** Whether it was sent on to a Pod. One to a wrong name or port was not. */
+  readonly hasArrived: boolean
 }
 
-export interface Failing extends Ends {
+export interface Failing extends Ends, Pick<Sample, "hasArrived"> {
   readonly failure: Loss["failure"]
 }
 
@@ -24,6 +26,8 @@ const spanAt = (speed: number): number => seconds(10) * Math.max(1, speed / 2)
 const decidingCount = 6
 /** A request that was sent just after a repair can still fail, until every node has the new rules. */
 const settlingSpan = seconds(2)
+
+const ownSources = ["browser", "terminal"]
 
 /** The requests between the map's cards in the last seconds. All are counted, and some are followed to their end. */
 export class CallMeter {
@@ -37,7 +41,10 @@ export class CallMeter {
     this.#span = spanAt(speed)
     const oldest = now - this.#span
     const isRecent = ({ sentAt }: Sample): boolean => sentAt >= Math.max(oldest, this.#settledAt)
-    this.#samples = [...this.#samples, ...samples].filter(isRecent)
+    // The user's own requests are few, and the latest is what counts.
+    const isSuperseded = ({ from }: Sample): boolean =>
+      ownSources.includes(from) && samples.some((each) => each.from === from)
+    this.#samples = [...this.#samples.filter((each) => !isSuperseded(each)), ...samples].filter(isRecent)
     const expired = this.#counts.findLast(({ at }) => at < oldest)
     this.#counts = [
       ...this.#counts.filter(({ at }) => at >= oldest),
@@ -59,7 +66,7 @@ export class CallMeter {
       const failed = latest.filter(({ failure }) => failure)
       const last = failed.at(-1)
       if (!last?.failure || (failed.length < 2 && last !== latest.at(-1))) return []
-      return { from: last.from, to: last.to, failure: last.failure }
+      return { from: last.from, to: last.to, failure: last.failure, hasArrived: last.hasArrived }
     })
   }
 

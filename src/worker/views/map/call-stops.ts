@@ -1,17 +1,18 @@
 // Where a call would stop now, by the gates of its path, and whose card that is to be shown on.
 import { baseName } from "../../../core/base/base-name.ts"
-import { dnsService, serviceAt, type Service } from "../../../teaching/diagnosis/facts/pods.ts"
+import { exampleAddress } from "../../../machine/net/public-sites.ts"
+import { dnsService, isServing, serviceAt, targetPortOn, type Service } from "../../../teaching/diagnosis/facts/pods.ts"
 import type { Values } from "../../../teaching/diagnosis/phrases.ts"
 import { callGates, connectionGates } from "../../../teaching/path/call-track.ts"
 import type { Gate } from "../../../teaching/path/contract.ts"
-import type { Trouble } from "../../protocol/map.ts"
+import type { CardFault } from "../../protocol/map.ts"
 import { serviceKeyOf } from "../calls/workloads.ts"
 import type { FoundCall } from "./manifest-calls.ts"
 import type { System } from "./system.ts"
 
 export interface CallStop {
   /** Undefined if the callee has no ready Pod, which its own card explains. */
-  readonly trouble: Omit<Trouble, "role"> | undefined
+  readonly fault: Omit<CardFault, "role"> | undefined
   /** Set if it ends by itself, as while the callee starts. */
   readonly isWaiting: boolean
   readonly policies?: string
@@ -37,25 +38,25 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
   const gate = gatesOf(call, system).find(({ state }) => state === "stopped" || state === "waiting")
   if (!gate) return undefined
   const isWaiting = gate.state === "waiting"
-  if (gate.name === "pods") return { trouble: undefined, isWaiting }
+  if (gate.name === "pods") return { fault: undefined, isWaiting }
   const { from, to = "", source, stated } = call
   const callee = system.cardOf(to)
   const about = { caller: baseName(from), callee: baseName(callee), host: stated?.targets[0].host ?? baseName(to) }
   const { sentences, cause, evidence } = gate
   const onCaller = { key: from, about, field: source?.field }
   const onCallee = { key: callee, about, field: evidence?.field }
-  const stop = (trouble: CallStop["trouble"]): CallStop => ({ trouble, isWaiting })
+  const stop = (fault: CallStop["fault"]): CallStop => ({ fault, isWaiting })
 
   if (cause?.subject.startsWith("networkpolicies/")) {
     const [, namespace = "", name = ""] = cause.subject.split("/")
     const { context, policies = name } = valuesOf(gate)
-    const trouble = {
+    const fault = {
       key: context === "ingress" && gate.name !== "name" ? callee : from,
       say: gate.name === "name" ? "dnsPolicy" : "policy",
       about: { ...about, policies },
       field: { kind: "NetworkPolicy", name, namespace, path: "spec" },
     } as const
-    return { trouble, isWaiting, policies: String(policies) }
+    return { fault, isWaiting, policies: String(policies) }
   }
   if (cause?.subject === dnsService) return stop({ key: dnsService, say: "dnsDown", about })
   if (gate.name === "name" && !cause) {
@@ -71,4 +72,23 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
     return stop({ ...onCaller, say: "wrongPort", about: { ...about, port, ports } })
   if (gate.name === "port" || gate.name === "service") return stop({ ...onCallee, say: "portClosed", sentences })
   return stop({ ...onCaller, say: "unreachable", sentences, field: evidence?.field })
+}
+
+/** The NetworkPolicies that would drop every request from outside the cluster to a workload, if any. */
+export function faultOfEntrance(key: string, { workloads, ctx }: System): CardFault | undefined {
+  const { pods = [], services = [] } = workloads.find((workload) => workload.key === key) ?? {}
+  const [pod, port] = [pods.find(isServing), services[0]?.spec?.ports?.[0]]
+  const target = pod && port && targetPortOn(pod, port)
+  if (!pod || target === undefined) return undefined
+  const outsider = { ...pod, spec: { ...pod.spec, nodeName: "" }, status: { ...pod.status, podIP: exampleAddress } }
+  const [name, ...others] = ctx.runtime?.policyDrop(outsider, pod, "TCP", target)?.policies ?? []
+  if (name === undefined) return undefined
+  const field = { kind: "NetworkPolicy", name, namespace: pod.metadata.namespace ?? "", path: "spec" }
+  return {
+    key,
+    role: "cause",
+    say: "entrancePolicy",
+    about: { name: baseName(key), policies: [name, ...others].join(", ") },
+    field,
+  }
 }

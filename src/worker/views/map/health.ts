@@ -5,14 +5,14 @@
 // that a stop belongs to, or else at the last card whose answers fail although its own calls work.
 import { baseName } from "../../../core/base/base-name.ts"
 import { isServing } from "../../../teaching/diagnosis/facts/pods.ts"
-import { arrowId, type MapCall, type SystemMap, type Trouble } from "../../protocol/map.ts"
+import { arrowId, type MapCall, type SystemMap, type CardFault } from "../../protocol/map.ts"
 import type { Failing } from "./call-meter.ts"
-import { stopOf, type CallStop } from "./call-stops.ts"
+import { stopOf, faultOfEntrance, type CallStop } from "./call-stops.ts"
 import type { FoundCall } from "./manifest-calls.ts"
-import { hasNoEndpoints, troubleOfCallee, troubleOfWorkload, troublesOfOthers } from "./own-troubles.ts"
+import { hasNoEndpoints, faultOfCallee, faultOfWorkload, faultsOfOthers } from "./own-faults.ts"
 import type { System } from "./system.ts"
 
-export interface Health extends Pick<SystemMap, "troubles" | "failingSources"> {
+export interface Health extends Pick<SystemMap, "faults" | "failingSources"> {
   /** By the ID of the call. */
   readonly failures: ReadonlyMap<string, Pick<MapCall, "failure" | "policies">>
 }
@@ -40,8 +40,8 @@ function linksOf(calls: readonly FoundCall[], system: System, { failing, withGat
     if (to === undefined || !client || !isMade || (kind === "start" && isServing(client))) return []
     const callee = system.cardOf(to)
     const seen = seenFailing.get(arrowId(from, callee))
-    const withoutGates = hasNoEndpoints(to, system) && seen ? { trouble: undefined, isWaiting: false } : undefined
-    const stop = withGates ? stopOf(call, system) : withoutGates
+    const plainStop = hasNoEndpoints(to, system) && seen ? { fault: undefined, isWaiting: false } : undefined
+    const stop = withGates ? stopOf(call, system) : plainStop
     // While a system starts, nothing counts as failing until a request does.
     return { call, callee, stop: stop?.isWaiting && !seen ? undefined : stop, seen }
   })
@@ -51,13 +51,24 @@ function linksOf(calls: readonly FoundCall[], system: System, { failing, withGat
 const isNeeded = ({ call: { kind, from }, seen }: Link): boolean =>
   kind === "needed" || kind === "start" || (kind === "seen" && seen !== undefined && !from.startsWith("pods/"))
 
+/** A Service of several workloads has a card of its own, before theirs. */
+const cardsBehind = (card: string, { backends }: System): readonly string[] => [card, ...(backends[card] ?? [])]
+
+/** A sidecar answers no requests, so its calls fail alone. */
+function isByServer({ client, stated }: FoundCall): boolean {
+  const containers = client?.spec.containers ?? []
+  const servers = containers.filter(({ ports }) => ports?.length)
+  return (servers.length > 0 ? servers : containers).some(({ name }) => name === stated?.container)
+}
+
 /** A stand-in answers HTTP with an error if one of its needed calls fails. A simulated program has its own rules. */
-function failingLinks(links: readonly Link[]): ReadonlySet<Link> {
+function failingLinks(links: readonly Link[], system: System): ReadonlySet<Link> {
   const failing = new Set(links.filter(({ stop, seen }) => stop ?? seen))
   for (const { call } of failing)
-    if (call.kind === "needed" && call.stated?.isByStandIn)
+    if (call.kind === "needed" && call.stated?.isByStandIn && isByServer(call))
       for (const link of links)
-        if (link.callee === call.from && link.call.stated?.protocol !== "connection") failing.add(link)
+        if (cardsBehind(link.callee, system).includes(call.from) && link.call.stated?.protocol !== "connection")
+          failing.add(link)
   return failing
 }
 
@@ -67,40 +78,44 @@ function hasMixedVariables(key: string, { workloads }: System): boolean {
   return new Set(pods.map(({ spec }) => JSON.stringify(spec.containers.map(({ env }) => env)))).size > 1
 }
 
-const rolePrecedence: readonly Trouble["role"][] = ["cause", "suspect", "affected"]
+const rolePrecedence: readonly CardFault["role"][] = ["cause", "suspect", "affected"]
 
 export function healthOf(calls: readonly FoundCall[], system: System, evidence: Evidence): Health {
-  const failing = [...failingLinks(linksOf(calls, system, evidence))]
+  const failing = [...failingLinks(linksOf(calls, system, evidence), system)]
   const needed = failing.filter(isNeeded)
-  const troubles = new Map<string, Trouble>()
-  const add = (trouble: Trouble | undefined): void => {
-    const known = trouble && troubles.get(trouble.key)
-    if (trouble && (!known || rolePrecedence.indexOf(trouble.role) < rolePrecedence.indexOf(known.role)))
-      troubles.set(trouble.key, trouble)
+  const faults = new Map<string, CardFault>()
+  const add = (fault: CardFault | undefined): void => {
+    const known = fault && faults.get(fault.key)
+    if (fault && (!known || rolePrecedence.indexOf(fault.role) < rolePrecedence.indexOf(known.role)))
+      faults.set(fault.key, fault)
   }
 
   // A Pod that waits for its callee, or exits without it, is not the cause.
   const waitsForCallee = (key: string): boolean =>
     needed.some(({ call }) => call.from === key && (call.kind === "start" || !call.stated?.isByStandIn))
-  for (const { key } of system.workloads) if (!waitsForCallee(key)) add(troubleOfWorkload(key, system))
-  for (const trouble of troublesOfOthers(system)) add(trouble)
+  for (const { key } of system.workloads) if (!waitsForCallee(key)) add(faultOfWorkload(key, system))
+  for (const fault of faultsOfOthers(system)) add(fault)
   for (const { call, stop } of needed) {
-    const isSuspect = call.isDoubtful === true && stop?.trouble?.key === call.from
-    if (stop?.trouble) add({ ...stop.trouble, role: isSuspect || stop.isWaiting ? "suspect" : "cause" })
+    const isSuspect = call.isDoubtful === true && stop?.fault?.key === call.from
+    if (stop?.fault) add({ ...stop.fault, role: isSuspect || stop.isWaiting ? "suspect" : "cause" })
   }
   const callers = new Set(needed.map(({ call }) => call.from))
+  const passesOn = (card: string): boolean => cardsBehind(card, system).some((each) => callers.has(each))
   const explain = (key: string, isDown: boolean, seen: Failing | undefined): void => {
     const [about, object] = [{ name: baseName(key) }, system.drawn.get(key)]
-    if (troubles.has(key) || callers.has(key) || !object) return
-    if (isDown) add(troubleOfCallee(key, system))
-    else if (seen) add({ key, role: "cause", say: seen.failure === "error" ? "errors" : "silent", about })
+    if (cardsBehind(key, system).some((each) => faults.has(each)) || passesOn(key) || !object) return
+    if (isDown) add(faultOfCallee(key, system))
+    else if (seen?.failure === "error") add({ key, role: "cause", say: "errors", about })
+    // Silence is the callee's fault only if the request got there, and the gates know of no other reason.
+    else if (seen?.hasArrived && evidence.withGates) add({ key, role: "cause", say: "silent", about })
   }
   for (const { call, callee, stop, seen } of needed) {
     const mayHaveOldAddress = seen?.failure !== "error" && hasMixedVariables(call.from, system)
-    if (!stop?.trouble) explain(callee, stop !== undefined, mayHaveOldAddress ? undefined : seen)
+    if (!stop?.fault) explain(callee, stop !== undefined, mayHaveOldAddress ? undefined : seen)
   }
   const sources = evidence.failing.filter(({ from }) => !from.includes("/"))
   for (const seen of sources) {
+    if (evidence.withGates && seen.failure === "silence") add(faultOfEntrance(seen.to, system))
     const services = Object.keys(system.backends).filter((service) => system.cardOf(service) === seen.to)
     explain(seen.to, services.length > 0 && services.every((service) => hasNoEndpoints(service, system)), seen)
   }
@@ -113,15 +128,19 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
 
   // The cards that the visitors' failing requests pass, nearest first.
   const reached = new Set(sources.filter(({ from }) => from.startsWith("users")).map(({ to }) => to))
-  for (const key of reached)
-    for (const { call, callee, stop } of needed) if (call.from === key) reached.add(stop?.trouble?.key ?? callee)
-  const rank = ({ key, role }: Trouble): number =>
-    role === "affected" ? 4 : (reached.has(key) ? 0 : 2) + Number(role === "suspect")
+  for (const key of reached) {
+    for (const card of cardsBehind(key, system)) reached.add(card)
+    for (const { call, callee, stop } of needed) if (call.from === key) reached.add(stop?.fault?.key ?? callee)
+  }
+  // Without a known cause, the end of the chain says most.
+  const isLast = (key: string): boolean => needed.some(({ call, callee }) => call.from === key && !passesOn(callee))
+  const rank = ({ key, role }: CardFault): number =>
+    role === "affected" ? 5 - Number(isLast(key)) : (reached.has(key) ? 0 : 2) + Number(role === "suspect")
   const failureOf = ({ stop, callee, seen }: Link): MapCall["failure"] =>
-    stop?.policies ? "blocked" : (stop ?? (seen && !callers.has(callee))) ? "stops" : "passes"
+    stop?.policies ? "blocked" : (stop ?? (seen && !passesOn(callee))) ? "stops" : "passes"
   return {
-    troubles: [...troubles.values()]
-      .map((trouble): Trouble => (reached.has(trouble.key) ? { ...trouble, reachesVisitors: true } : trouble))
+    faults: [...faults.values()]
+      .map((fault): CardFault => (reached.has(fault.key) ? { ...fault, reachesVisitors: true } : fault))
       .toSorted((a, b) => rank(a) - rank(b)),
     failingSources: sources.map(({ from, to }) => ({ source: from, card: to })),
     failures: new Map(
@@ -130,4 +149,4 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
   }
 }
 
-export const noHealth: Health = { troubles: [], failingSources: [], failures: new Map() }
+export const noHealth: Health = { faults: [], failingSources: [], failures: new Map() }

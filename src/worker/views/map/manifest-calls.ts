@@ -98,11 +98,13 @@ function callsOfWorkload(workload: Workload, system: System): readonly FoundCall
     if (!stated) return []
     const { container, address } = stated
     const kind = kindOf(stated)
+    // An address that a Secret hides can only be named by its variable.
+    const isHidden = shownHost(stated, address.host) !== address.host
     const source = {
       address: addressOf(stated),
-      container,
+      container: isHidden && address.origin.type !== "variable" ? undefined : container,
       ...placeOfCall(stated, pod, system.ctx, workload.object),
-      entries: [...new Set(alike.flatMap(({ statedAs }) => statedAs ?? []))],
+      entries: [...new Set(alike.flatMap(({ statedAs }) => statedAs ?? (isHidden ? address.origin.name : [])))],
       isAdded: address.origin.name === callsVariable,
     }
     return { id, from, to: targetOf(stated, kind, workload, system), kind, source, client, stated }

@@ -40,11 +40,11 @@ function visited(watcher: MapWatcher, span = 7): MapFrame {
   return watcher.after(span)
 }
 
-const marksOf = ({ troubles }: SystemMap) => ({
-  causes: troubles.flatMap(({ key, role, say }) =>
+const marksOf = ({ faults }: SystemMap) => ({
+  causes: faults.flatMap(({ key, role, say }) =>
     role === "affected" ? [] : `${baseName(key)} ${say}${role === "suspect" ? "?" : ""}`,
   ),
-  affected: troubles.flatMap(({ key, role }) => (role === "affected" ? baseName(key) : [])).toSorted(),
+  affected: faults.flatMap(({ key, role }) => (role === "affected" ? baseName(key) : [])).toSorted(),
 })
 
 const failuresOf = ({ calls }: SystemMap): readonly string[] =>
@@ -60,7 +60,7 @@ const patch = (object: string, path: string, value: unknown): string =>
   `kubectl patch ${object} --type=json -p '${JSON.stringify([{ op: "add", path, value }])}'`
 const scale = (name: string, replicas: number): string => `kubectl scale deployment ${name} --replicas=${replicas}`
 
-interface Fault {
+interface Case {
   readonly name: string
   readonly steps: readonly Step[]
   readonly repair: readonly Step[]
@@ -70,7 +70,7 @@ interface Fault {
   readonly ends: readonly string[]
 }
 
-const scaledToZero: Fault = {
+const scaledToZero: Case = {
   name: "a store that is scaled to 0",
   steps: [scale("seats-db", 0)],
   repair: [scale("seats-db", 1)],
@@ -78,7 +78,7 @@ const scaledToZero: Fault = {
   affected: ["bookings", "seats", "web"],
   ends: ["seats > seats-db stops"],
 }
-const misspelt: Fault = {
+const misspelt: Case = {
   name: "a misspelt address",
   steps: ["kubectl set env deployment/bookings SEATS_URL=http://seatz"],
   repair: ["kubectl set env deployment/bookings SEATS_URL=http://seats"],
@@ -86,7 +86,7 @@ const misspelt: Fault = {
   affected: ["web"],
   ends: ["bookings > seats stops"],
 }
-const wrongPort: Fault = {
+const wrongPort: Case = {
   name: "a wrong port",
   steps: ["kubectl set env deployment/bookings SEATS_URL=http://seats:8081"],
   repair: misspelt.repair,
@@ -94,7 +94,7 @@ const wrongPort: Fault = {
   affected: ["web"],
   ends: ["bookings > seats stops"],
 }
-const ingressPolicy: Fault = {
+const ingressPolicy: Case = {
   name: "a policy for ingress",
   steps: [policy("seats", { policyTypes: ["Ingress"] })],
   repair: ["kubectl delete networkpolicy guard"],
@@ -102,7 +102,7 @@ const ingressPolicy: Fault = {
   affected: ["bookings", "web"],
   ends: ["bookings > seats blocked"],
 }
-const faults: readonly Fault[] = [
+const cases: readonly Case[] = [
   scaledToZero,
   misspelt,
   wrongPort,
@@ -199,13 +199,13 @@ describe("a healthy system @slow", () => {
     expect(entrances).toEqual([{ key: "services/default/web", type: "LoadBalancer", target: entrance }])
   })
 
-  test("has no trouble in any frame, also during a rollout", () => {
+  test("has no fault in any frame, also during a rollout", () => {
     const watcher = after([])
     watcher.sendVisitors(entrance, 2)
     const frames = [...watcher.frames(4)]
     perform(watcher.cluster, ["kubectl rollout restart deployment/seats"])
     frames.push(...watcher.frames(12))
-    expect(frames.flatMap(({ system }) => [...system.troubles, ...failuresOf(system)])).toEqual([])
+    expect(frames.flatMap(({ system }) => [...system.faults, ...failuresOf(system)])).toEqual([])
   })
 
   test("has the rate of each arrow, which ends with its requests", () => {
@@ -232,7 +232,7 @@ describe("a healthy system @slow", () => {
 })
 
 describe("a fault @slow", () => {
-  test.each(faults)("$name is the one cause, and its repair blames no other card", (fault: Fault) => {
+  test.each(cases)("$name is the one cause, and its repair blames no other card", (fault: Case) => {
     const { steps, repair, cause, affected, ends } = fault
     const watcher = after(steps)
     expect.soft(marksOf(watcher.look().system), "without visitors").toEqual({ causes: [cause], affected })
@@ -240,7 +240,7 @@ describe("a fault @slow", () => {
     const { system } = visited(watcher)
     expect.soft(marksOf(system), "with visitors").toEqual({ causes: [cause], affected })
     expect.soft(failuresOf(system).filter((each) => !each.endsWith("passes"))).toEqual(ends)
-    expect.soft(system.troubles[0]?.reachesVisitors).toBe(true)
+    expect.soft(system.faults[0]?.reachesVisitors).toBe(true)
     expect.soft(system.failingSources).toEqual([{ source: "users", card: "deployments/default/web" }])
 
     perform(watcher.cluster, repair)
@@ -248,10 +248,10 @@ describe("a fault @slow", () => {
     const blamed = frames.flatMap((each) => marksOf(each).causes)
     const card = cause.slice(0, cause.indexOf(" ") + 1)
     expect.soft([...new Set(blamed.filter((each) => !each.startsWith(card)))], "after the repair").toEqual([])
-    expect(frames.at(-1)).toMatchObject({ troubles: [], failingSources: [] })
+    expect(frames.at(-1)).toMatchObject({ faults: [], failingSources: [] })
   })
 
-  test.each([scaledToZero, misspelt, ingressPolicy])("$name blames no other card while it sets in", (fault: Fault) => {
+  test.each([scaledToZero, misspelt, ingressPolicy])("$name blames no other card while it sets in", (fault: Case) => {
     const watcher = after([])
     visited(watcher, 3)
     perform(watcher.cluster, fault.steps)
@@ -271,10 +271,37 @@ describe("a fault @slow", () => {
     expect(blamed.at(-1)).toEqual([])
   })
 
+  test("of a deleted Deployment is on its Service, and not on a neighbour", () => {
+    const { causes, affected } = marksOf(visited(after(["kubectl delete deployment seats"])).system)
+    expect([causes, affected]).toEqual([["seats broken"], ["bookings", "web"]])
+  })
+
+  test("behind a Service of two workloads is the cause, and not that Service", () => {
+    const canary = objectsOfWorkload({ name: "seats-canary", env: { DB_URL: "postgres://seats-db" }, port: 8080 })
+    const label = (name: string): string => patch(`deployment ${name}`, "/spec/template/metadata/labels/part", "seats")
+    const selector = patch("service seats", "/spec/selector", { part: "seats" })
+    const { system } = visited(
+      after([...canary, label("seats"), label("seats-canary"), selector, scale("seats-db", 0)]),
+    )
+    expect(marksOf(system).causes).toEqual(["seats-db scaledToZero"])
+    expect(system.faults[0]?.reachesVisitors).toBe(true)
+  })
+
+  test("in the visitors' own address blames no card", () => {
+    const watcher = after([])
+    watcher.sendVisitors("web.default:9999", 2)
+    expect(watcher.after(7).system.faults).toEqual([])
+  })
+
+  test("in a policy that keeps visitors out names that policy", () => {
+    const { faults } = visited(after([policy("web", { policyTypes: ["Ingress"] })])).system
+    expect(faults).toMatchObject([{ say: "entrancePolicy", about: { name: "web", policies: "guard" } }])
+  })
+
   test("behind an optional call affects nobody", () => {
     const { system } = visited(after([scale("suggestions", 0)]))
     expect(failuresOf(system)).toEqual(["web > suggestions stops"])
-    expect(system).toMatchObject({ troubles: [], failingSources: [] })
+    expect(system).toMatchObject({ faults: [], failingSources: [] })
   })
 
   test("in a store is the cause, and not the init container that waits for it", () => {
@@ -290,7 +317,7 @@ describe("a fault @slow", () => {
       scale("mailer", 1),
     ]).after(3)
     expect(marksOf(system)).toEqual({ causes: ["queue scaledToZero"], affected: ["bookings", "mailer", "web"] })
-    expect(system.troubles.find(({ key }) => baseName(key) === "mailer")?.say).toBe("waits")
+    expect(system.faults.find(({ key }) => baseName(key) === "mailer")?.say).toBe("waits")
   })
 
   test("in an address of a shared ConfigMap is only suspected of those that get it", () => {
@@ -299,9 +326,9 @@ describe("a fault @slow", () => {
       "kubectl create configmap shared --from-literal=SEATS_URL=http://seats",
       ...["audit", "reports"].flatMap((name) => objectsOfWorkload({ name, port: 80, container })),
     ])
-    const { calls, troubles } = watcher.look().system
+    const { calls, faults } = watcher.look().system
     expect(calls.flatMap(({ from, isDoubtful }) => (isDoubtful ? baseName(from) : []))).toEqual(["audit", "reports"])
-    expect(troubles).toEqual([])
+    expect(faults).toEqual([])
     perform(watcher.cluster, [
       policy("audit", { policyTypes: ["Egress"], egress: [{ ports: [{ port: 53, protocol: "UDP" }] }] }),
     ])
@@ -313,7 +340,7 @@ describe("a fault @slow", () => {
     const watcher = after([others, "sleep 25; kubectl uncordon node-3"], {}, 40)
     perform(watcher.cluster, [patch("deployment seats-db", "/spec/template/spec/nodeName", "node-3")])
     watcher.cluster.run(seconds(60))
-    expect(watcher.look().system.troubles).toEqual([])
+    expect(watcher.look().system.faults).toEqual([])
     watcher.cluster.sendToHost("node-3", { type: "host/crash" })
     const affected = scaledToZero.affected
     // The Node is still Ready, but requests already fail.
@@ -329,11 +356,11 @@ describe("a task of finding the fault @slow", () => {
 
   test.each([scaledToZero, misspelt, wrongPort, ingressPolicy])(
     "without causes, the map of $name is that of the healthy system",
-    ({ steps }: Fault) => {
+    ({ steps }: Case) => {
       const limits = { withoutCauses: true, withoutGates: true }
       const { system, rates } = visited(after(steps, limits))
       expect(system).toEqual(after([], limits).look().system)
-      expect(system).toMatchObject({ troubles: [], failingSources: [] })
+      expect(system).toMatchObject({ faults: [], failingSources: [] })
       expect(rates).toEqual({})
       expect(JSON.stringify(system)).not.toMatch(secrets)
     },
@@ -341,13 +368,13 @@ describe("a task of finding the fault @slow", () => {
 
   test.each([misspelt, wrongPort, ingressPolicy])(
     "without gates, the map of $name has no address, no policy and only symptoms",
-    ({ steps }: Fault) => {
+    ({ steps }: Case) => {
       const watcher = after(steps, { withoutGates: true })
-      expect(watcher.look().system.troubles).toEqual([])
+      expect(watcher.look().system.faults).toEqual([])
       const { system } = visited(watcher)
       expect(JSON.stringify(system)).not.toMatch(secrets)
-      expect(system.troubles.length).toBeGreaterThan(0)
-      expect(system.troubles.filter(({ say }) => !["errors", "silent", "callsFail"].includes(say))).toEqual([])
+      expect(system.faults.length).toBeGreaterThan(0)
+      expect(system.faults.filter(({ say }) => say !== "callsFail")).toEqual([])
     },
   )
 

@@ -2,7 +2,7 @@ import type { Micros } from "../../../core/base/time.ts"
 import { contextOf } from "../../../teaching/diagnosis/blockers.ts"
 import type { ClusterSnapshot } from "../../../teaching/diagnosis/facts/snapshot.ts"
 import type { DiagramData, DiagramRequest, ObjectGraph } from "../../protocol/diagram.ts"
-import type { MapCall, SystemMap, Trouble } from "../../protocol/map.ts"
+import type { MapCall, SystemMap, CardFault } from "../../protocol/map.ts"
 import { ObjectIndex } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import type { Traffic } from "../visits/visit-feed.ts"
@@ -34,7 +34,7 @@ export class MapFeed {
   readonly #seen = new SeenCalls()
   #system: System | undefined
   #calls: readonly FoundCall[] = []
-  #troubles: SystemMap["troubles"] = []
+  #faults: SystemMap["faults"] = []
   #last = { failing: "", wallMillis: -Infinity, ratesWallMillis: -Infinity }
 
   take(input: MapInput): Pick<DiagramData, "map" | "callRates"> {
@@ -72,8 +72,9 @@ export class MapFeed {
       workloads: withoutGates ? workloads.map((workload) => ({ ...workload, editable: [] })) : workloads,
       backends: system.backends,
       entrances: entrancesOf(system),
-      calls: this.#calls.flatMap(shown),
+      calls: [...new Map(this.#calls.flatMap(shown).map((call) => [call.id, call])).values()],
       ...health,
+      faults: health.faults.map((fault) => (withoutGates ? { ...fault, field: undefined } : fault)),
     }
   }
 
@@ -81,18 +82,18 @@ export class MapFeed {
     const diagnose = (): ReturnType<typeof healthOf> =>
       healthOf(this.#calls, system, { failing: this.#meter.failing, withGates })
     let health = diagnose()
-    const isBlamedForRequests = ({ say }: Trouble): boolean => say === "errors" || say === "silent"
+    const isBlamedForRequests = ({ say }: CardFault): boolean => say === "errors" || say === "silent"
     // Until its failed requests are forgotten, a repaired caller counts as affected.
-    const lasts = (before: Trouble, each: Trouble): boolean =>
+    const lasts = (before: CardFault, each: CardFault): boolean =>
       each.key === before.key && !isBlamedForRequests(each) && (each.role !== "affected" || before.role === "affected")
-    const isRepaired = this.#troubles.some(
-      (before) => !isBlamedForRequests(before) && !health.troubles.some((each) => lasts(before, each)),
+    const isRepaired = this.#faults.some(
+      (before) => !isBlamedForRequests(before) && !health.faults.some((each) => lasts(before, each)),
     )
     if (isRepaired) {
       this.#meter.forgetOutcomes(now)
       health = diagnose()
     }
-    this.#troubles = health.troubles
+    this.#faults = health.faults
     return health
   }
 
@@ -110,7 +111,9 @@ export class MapFeed {
       return stop === undefined ? [] : { from, to: cardOf(stop) }
     }
     const samples = traffic.ended.flatMap(({ source, stops, name, sentAt, failure }) =>
-      [endsOf(source, stops, name)].flat().map((ends) => ({ ...ends, sentAt, failure })),
+      [endsOf(source, stops, name)]
+        .flat()
+        .map((ends) => ({ ...ends, sentAt, failure, hasArrived: stops.some((stop) => stop.startsWith("pods/")) })),
     )
     const sent = traffic.sent.flatMap(({ source, stops, name, count }) =>
       [endsOf(source, stops, name)].flat().map((ends) => ({ ...ends, count })),

@@ -26,7 +26,7 @@ export function systemOf(index: ObjectIndex, graph: ObjectGraph, ctx: DiagnosisC
   const services: readonly Service[] = objectsOf(index, "services").filter(({ metadata }) =>
     drawn.has(`services/${metadata.namespace}/${metadata.name}`),
   )
-  const backends = backendsOf(services, workloads)
+  const backends = backendsOf(services, workloads, ctx.directory ?? [])
   const cardOf = (key: string): string => cardOfStop(workloadKeyOf(index, key), backends)
   return { index, ctx, graph, drawn, workloads, services, backends, cardOf }
 }

@@ -25,7 +25,7 @@ export function collectorsOf({ system }: MapFacts, { nodeOf }: Nodes): ReadonlyM
   return new Map(callers.filter(([id, count]) => id !== "" && count >= foldedCallersMin))
 }
 
-const hasFault = ({ system }: MapFacts): boolean => system.troubles.length > 0
+const hasFault = ({ system }: MapFacts): boolean => system.faults.length > 0
 
 function styleOfCall({ id, from, to = "", kind, failure, isDoubtful }: MapCall, facts: MapFacts): Style {
   const stroke = kind === "optional" ? "dotted" : isDoubtful || kind === "unused" ? "dashed" : "solid"
@@ -40,7 +40,7 @@ function styleOfCall({ id, from, to = "", kind, failure, isDoubtful }: MapCall, 
   if (id === facts.chosenCall) return { ...common, emphasis: "strong", colour: "var(--accent)" }
   if (!failure) return { ...common, emphasis: kind === "unused" || hasFault(facts) ? "faint" : undefined }
   if (kind === "optional") return { ...common, colour: affectedColour }
-  const isSuspect = facts.system.troubles.some(
+  const isSuspect = facts.system.faults.some(
     ({ key, role }) => role === "suspect" && (key === from || key === cardOfStop(to, facts.system.backends)),
   )
   if (failure === "passes" || isSuspect) return { ...common, emphasis: "strong", colour: affectedColour }
@@ -91,8 +91,14 @@ function styleOfWay(card: string, sources: readonly string[], facts: MapFacts, m
     ({ source, card: end }) => sources.includes(source) && leadsTo(card, map.nodeOf.get(end) ?? end),
   )
   if (!isFailing) return { ...common, emphasis: hasFault(facts) ? "faint" : undefined }
-  const isCause = system.troubles.some(({ key, role }) => key === card && role === "cause")
-  return { ...common, emphasis: "strong", colour: affectedColour, ...(isCause && { state: "broken", stroke: "solid" }) }
+  const cause = system.faults.find(({ key, role }) => key === card && role === "cause")
+  const isBlocked = cause?.say === "entrancePolicy"
+  return {
+    ...common,
+    emphasis: "strong",
+    colour: affectedColour,
+    ...(cause && { state: "broken", stroke: "solid", isBlocked }),
+  }
 }
 
 function wayArrows(entrances: readonly EntranceNode[], facts: MapFacts, map: Nodes): readonly DrawnLink[] {

@@ -1,5 +1,5 @@
 // A card of two lines: a name, and one line of state. Its size does not depend on that state.
-import type { Trouble } from "../../../../worker/protocol/map.ts"
+import type { CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { slotsSpan } from "../cards/slots.ts"
 import { cardBlock, type Block } from "../layout/block.ts"
@@ -19,7 +19,7 @@ export interface Brief {
   readonly lead?: Span | undefined
   /** The first that fits is drawn. */
   readonly words: readonly string[]
-  readonly role?: Trouble["role"] | "receded" | undefined
+  readonly role?: CardFault["role"] | "receded" | undefined
   readonly isDashed?: boolean
 }
 
@@ -93,9 +93,11 @@ export function usualWords({ t }: Sheet, { object }: Appearance): readonly strin
   return isStarting ? [mapText("state>starting")] : [mapText("state>readyOf", { ready, wanted }), `${ready}/${wanted}`]
 }
 
-/** What a card says of its trouble, from the longest form to the shortest. */
-export function troubleWords({ say, about }: Trouble): readonly string[] {
+/** What a card says of its fault, from the longest form to the shortest. */
+export function faultWords({ say, about }: CardFault): readonly string[] {
   const brief = mapText(`state>${say}`, about)
   if (say === "podsFail") return present(String(about["status"] ?? ""), brief)
-  return say === "policy" || say === "dnsPolicy" ? [mapText(`state>${say}Named`, about), brief] : [brief]
+  return say === "policy" || say === "entrancePolicy" || say === "dnsPolicy"
+    ? [mapText(`state>${say}Named`, about), brief]
+    : [brief]
 }

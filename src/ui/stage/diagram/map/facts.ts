@@ -30,6 +30,6 @@ export const systemOfGraph = ({ objects }: ObjectGraph): SystemMap => ({
   ),
   entrances: [],
   calls: [],
-  troubles: [],
+  faults: [],
   failingSources: [],
 })

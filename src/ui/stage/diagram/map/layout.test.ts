@@ -7,7 +7,7 @@ import { sharedFolder } from "../../../../dev/testing/tables.ts"
 import { en } from "../../../../messages/en.ts"
 import { initMessages, translateMessage as t } from "../../../../messages/format.ts"
 import { systemMap } from "../../../../messages/map.ts"
-import type { TroubleName } from "../../../../worker/protocol/map.ts"
+import type { FaultName } from "../../../../worker/protocol/map.ts"
 import { appearancesOf } from "../cards/appearance.ts"
 import { displayOf } from "../direction.ts"
 import { faultsOf } from "../fixtures/layout-faults.ts"
@@ -97,7 +97,7 @@ function anySystem(isOpen: fc.Arbitrary<boolean | undefined>): fc.Arbitrary<Syst
 }
 
 const anyHealth: fc.Arbitrary<HealthShape> = fc.record({
-  troubles: fc.array(sometimes(fc.constantFrom(...(Object.keys(systemMap.trouble) as TroubleName[])), 2), {
+  faults: fc.array(sometimes(fc.constantFrom(...(Object.keys(systemMap.fault) as FaultName[])), 2), {
     maxLength: 12,
     size: "max",
   }),
@@ -162,14 +162,14 @@ describe.skipIf(!systems)("a published system (needs the shared manifests) @slow
     const watcher = new MapWatcher(runningManifests(`${systems}/${file}`, { nodes: 6, namespace, span: 120 }))
     const healthy = watcher.look()
     const before = layoutOf(factsIn(healthy), pane)
-    expect.soft(healthy.system.troubles).toEqual([])
+    expect.soft(healthy.system.faults).toEqual([])
     expect.soft([before.fits, allFaultsOf(before)]).toEqual([true, []])
 
     expect(watcher.cluster.enter(`kubectl scale ${stopped} -n ${namespace} --replicas=0`)).toBe("")
     const broken = watcher.after(6)
     const after = layoutOf(factsIn(broken), pane, before)
     expect
-      .soft(broken.system.troubles.filter(({ role }) => role !== "affected"))
+      .soft(broken.system.faults.filter(({ role }) => role !== "affected"))
       .toMatchObject([{ key: stopped.replace("/", `s/${namespace}/`), say: "scaledToZero" }])
     expect([placesOf(after), allFaultsOf(after)]).toEqual([placesOf(before), []])
   })

@@ -22,7 +22,7 @@ const scales: readonly Scale[] = [
 
 export function mapSubject(model: MapModel): Subject {
   const { facts, graph, insides, nodeOf } = model
-  const [cause] = facts.system.troubles
+  const [cause] = facts.system.faults
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
     scales,

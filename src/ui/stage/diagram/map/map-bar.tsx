@@ -1,7 +1,7 @@
 import { Plus, X } from "lucide-react"
 import { useRef, useState, type ReactNode } from "react"
 import { baseName } from "../../../../core/base/base-name.ts"
-import { cardOfStop, type Trouble } from "../../../../worker/protocol/map.ts"
+import { cardOfStop, type CardFault } from "../../../../worker/protocol/map.ts"
 import { useCan } from "../../../cluster/engine/policy.ts"
 import { askObject } from "../../../tools/actions/ask-why.ts"
 import { showRequestPath, useCanShowPaths } from "../../../tools/actions/request-path.ts"
@@ -12,7 +12,7 @@ import { AddCall } from "./add-call.tsx"
 import { ChosenCall } from "./chosen-call.tsx"
 import { withoutPrefix, type MapModel } from "./model.ts"
 import { mapText } from "./text.ts"
-import { troubleSentence } from "./trouble-text.ts"
+import { faultSentence } from "./fault-text.ts"
 
 interface Props {
   readonly model: MapModel
@@ -49,14 +49,10 @@ export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
         </>
       )
     if (chosen) return <ChosenCall call={chosen} system={system} canEdit={onAdd !== undefined} />
-    const [cause] = system.troubles
+    const [cause] = system.faults
     return (
       <>
-        {cause ? (
-          <Cause cause={cause} troubles={system.troubles} />
-        ) : (
-          <Hint model={model} canEdit={onAdd !== undefined} />
-        )}
+        {cause ? <Cause cause={cause} faults={system.faults} /> : <Hint model={model} canEdit={onAdd !== undefined} />}
         {onAdd && (
           <button
             type="button"
@@ -79,14 +75,14 @@ export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
   )
 }
 
-function Cause({ cause, troubles }: { readonly cause: Trouble; readonly troubles: readonly Trouble[] }): ReactNode {
+function Cause({ cause, faults }: { readonly cause: CardFault; readonly faults: readonly CardFault[] }): ReactNode {
   const [canAsk, seesGates, showsPaths] = [useCan("askWhy"), useCan("seeGates"), useCanShowPaths()]
   const hasPath = cause.reachesVisitors === true && seesGates && showsPaths
-  const others = troubles.filter(({ role }) => role !== "affected").length - 1
+  const others = faults.filter(({ role }) => role !== "affected").length - 1
   return (
     <p data-testid="map-cause">
       <span className="font-medium" data-spoken-changes>
-        {troubleSentence(cause, cause.reachesVisitors)}
+        {faultSentence(cause, cause.reachesVisitors)}
       </span>{" "}
       {others > 0 && <span className="text-muted">{mapText("moreFaults", { count: others })} </span>}
       {cause.field && (

@@ -2,7 +2,7 @@
 import { unreachable } from "../../../../core/base/assert.ts"
 import { baseName } from "../../../../core/base/base-name.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
-import { cardOfStop, type Trouble } from "../../../../worker/protocol/map.ts"
+import { cardOfStop, type CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { terminatingPhrase } from "../cards/object-card.ts"
 import type { Effort } from "../layered/arrangements.ts"
@@ -10,7 +10,7 @@ import { fittedBlock, type Block } from "../layout/block.ts"
 import { phrase, present, row, text, type Card, type IconName } from "../layout/content.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
-import { briefBlock, leadOf, troubleWords, usualWords, type Brief } from "./closed-card.ts"
+import { briefBlock, leadOf, faultWords, usualWords, type Brief } from "./closed-card.ts"
 import { deliveryCard, isDelivery } from "./delivery-card.ts"
 import type { MapFacts } from "./facts.ts"
 import { insideOf } from "./inside.ts"
@@ -35,8 +35,8 @@ export function areaTitle(sheet: Sheet, { facts, isGrouped }: MapModel, name: st
     : { ...title, rows }
 }
 
-const roleOf = ({ system }: MapFacts, trouble: Trouble | undefined): Brief["role"] =>
-  trouble?.role ?? (system.troubles.length > 0 ? "receded" : undefined)
+const roleOf = ({ system }: MapFacts, fault: CardFault | undefined): Brief["role"] =>
+  fault?.role ?? (system.faults.length > 0 ? "receded" : undefined)
 
 const appearanceOf = ({ appearances }: MapFacts, object: GraphObject): Appearance =>
   appearances.get(object.key) ?? { object, colour: undefined, description: object.name }
@@ -45,7 +45,7 @@ function briefOfUnit(
   sheet: Sheet,
   { facts, prefix, collectors }: MapModel,
   unit: Unit,
-  trouble: Trouble | undefined,
+  fault: CardFault | undefined,
 ): Brief {
   const { key, object, services } = unit
   const { system } = facts
@@ -54,7 +54,7 @@ function briefOfUnit(
   const blocked = system.calls.find(({ to = "", policies }) => policies && cardOfStop(to, system.backends) === key)
   const notes = present(
     callers !== undefined && object.look === "ready" && mapText("state>collects", { count: callers }),
-    system.troubles.length === 0 && blocked && mapText("state>policyNamed", { policies: blocked.policies }),
+    system.faults.length === 0 && blocked && mapText("state>policyNamed", { policies: blocked.policies }),
   )
   const isStore = system.workloads.some((each) => each.key === key && each.isStore)
   return {
@@ -71,8 +71,8 @@ function briefOfUnit(
     name: withoutPrefix(object.name, prefix),
     icons: present<IconName>(services.some(({ isExposed }) => isExposed) && "internet", isStore && "etcd"),
     lead: leadOf(sheet, appearance),
-    words: trouble ? troubleWords(trouble) : [...notes, ...usualWords(sheet, appearance)],
-    role: roleOf(facts, trouble),
+    words: fault ? faultWords(fault) : [...notes, ...usualWords(sheet, appearance)],
+    role: roleOf(facts, fault),
     isDashed: object.look === "terminating",
   }
 }
@@ -81,15 +81,15 @@ function briefOfUnit(
 function briefOfObject(
   { facts, prefix }: MapModel,
   { object, description }: Appearance,
-  trouble: Trouble | undefined,
+  fault: CardFault | undefined,
 ): Brief {
   const { key, kind, name, look, missing, workload } = object
   return {
     card: { id: key, description, selects: missing && workload, object: { name, workload: key, look } },
     name: withoutPrefix(name, prefix),
     icons: present<IconName>(facts.system.entrances.some((each) => each.key === key) && "internet"),
-    words: missing ? [mapText("state>missing")] : trouble ? troubleWords(trouble) : [kind],
-    role: roleOf(facts, trouble),
+    words: missing ? [mapText("state>missing")] : fault ? faultWords(fault) : [kind],
+    role: roleOf(facts, fault),
     isDashed: missing === true,
   }
 }
@@ -97,14 +97,14 @@ function briefOfObject(
 export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
   const { facts } = model
   const { id } = node
-  const trouble = facts.system.troubles.find(({ key }) => model.nodeOf.get(key) === id)
+  const fault = facts.system.faults.find(({ key }) => model.nodeOf.get(key) === id)
   const brief = (content: Brief): Block => briefBlock(sheet, content, widths.closed)
   switch (node.type) {
     case "closed":
-      return brief(briefOfUnit(sheet, model, node.unit, trouble))
+      return brief(briefOfUnit(sheet, model, node.unit, fault))
     case "open": {
       const inside = model.insides.get(id) ?? insideOf(facts, node.unit, node.chains)
-      return openBlock(sheet, facts, inside, { widths, effort, trouble, spoken: spokenOf(id, facts.system) })
+      return openBlock(sheet, facts, inside, { widths, effort, fault, spoken: spokenOf(id, facts.system) })
     }
     case "missing": {
       const { name } = node
@@ -118,13 +118,9 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
     case "namespace": {
       const { name, units } = node
       const count = mapText("workloads", { count: units.length })
-      const description = sentences(
-        mapText("namespace", { name }),
-        count,
-        trouble && spokenOf(trouble.key, facts.system),
-      )
-      const words = [trouble ? baseName(trouble.key) : count]
-      return brief({ card: { id, description, disclosure: "onClick" }, name, words, role: roleOf(facts, trouble) })
+      const description = sentences(mapText("namespace", { name }), count, fault && spokenOf(fault.key, facts.system))
+      const words = [fault ? baseName(fault.key) : count]
+      return brief({ card: { id, description, disclosure: "onClick" }, name, words, role: roleOf(facts, fault) })
     }
     case "object": {
       const appearance = appearanceOf(facts, node.object)
@@ -134,7 +130,7 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
       const isBrief =
         !model.isDetailed && !sheet.isPicked("routes") && ["gateway", "route", "service"].includes(node.object.role)
       return isBrief
-        ? brief(briefOfObject(model, appearance, trouble))
+        ? brief(briefOfObject(model, appearance, fault))
         : objectBlock(sheet, appearance, widths, !node.area)
     }
     default:

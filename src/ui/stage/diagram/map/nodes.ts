@@ -65,10 +65,9 @@ function objectsBefore(facts: MapFacts, unitOf: ReadonlyMap<string, string>): re
 }
 
 /** The Services that failing calls name, and that are like none in the cluster. */
-function missingServices({ graph, system: { calls, troubles } }: MapFacts): readonly string[] {
+function missingServices({ graph, system: { calls, faults } }: MapFacts): readonly string[] {
   const isUnknown = (from: string, to: string): boolean =>
-    troubles.some(({ key, say }) => key === from && say === "unknownName") &&
-    !graph.objects.some(({ key }) => key === to)
+    faults.some(({ key, say }) => key === from && say === "unknownName") && !graph.objects.some(({ key }) => key === to)
   return [...new Set(calls.flatMap(({ from, to, failure }) => (to && failure && isUnknown(from, to) ? to : [])))]
 }
 

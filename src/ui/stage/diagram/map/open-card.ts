@@ -1,5 +1,5 @@
 // A workload's card when it is open: its Services, Pods and their owners, and below them what all its Pods use.
-import type { Trouble } from "../../../../worker/protocol/map.ts"
+import type { CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, objectCard } from "../cards/object-card.ts"
 import { podCard } from "../cards/pod-card.ts"
@@ -78,8 +78,8 @@ function headingOf(sheet: Sheet, appearance: Appearance, spoken: string): Card {
 interface OpenOptions {
   readonly widths: Widths
   readonly effort: Effort
-  readonly trouble: Trouble | undefined
-  /** Its calls and its trouble, in words. */
+  readonly fault: CardFault | undefined
+  /** Its calls and its fault, in words. */
   readonly spoken: string
 }
 
@@ -122,7 +122,7 @@ function bodyOf(sheet: Sheet, facts: MapFacts, inside: Inside, { widths, effort 
 
 export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options: OpenOptions): Block {
   const { density } = sheet
-  const { widths, effort, trouble, spoken } = options
+  const { widths, effort, fault, spoken } = options
   const { key, object } = inside.unit
   const padding = Math.min(10, density.padX)
   const room = widths.open - 2 * padding
@@ -145,16 +145,12 @@ export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options
     }
 
   const heading = headingOf(sheet, appearance, spoken)
-  const headingWidth = Math.min(
-    room,
-    sheet.naturalWidth({ ...heading, rows: heading.rows.slice(0, 1) }),
-    2 * widths.card,
-  )
+  const headingWidth = Math.min(room, sheet.naturalWidth(heading), 1.5 * widths.card)
   // The frame keeps its size while one Pod replaces another, so that the cards around it stay.
   const name = `${key} in ${widths.card} ${effort}`
   const width = sheet.holdLoosely(`${name} width`, Math.max(body.width, headingWidth))
   const top = density.padY + sheet.holdLoosely(`${name} heading`, sheet.heightOf(heading, width)) + 4
-  const marks = present<Mark>(trouble && (trouble.role === "cause" ? "alert" : "affected"))
+  const marks = present<Mark>(fault && (fault.role === "cause" ? "alert" : "affected"))
   return {
     width: width + 2 * padding,
     height: top + sheet.holdLoosely(`${name} height`, body.height) + padding,

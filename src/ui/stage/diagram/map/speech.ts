@@ -1,9 +1,9 @@
-// A card's arrows and its trouble in words, for its accessible name.
+// A card's arrows and its fault in words, for its accessible name.
 import { baseName } from "../../../../core/base/base-name.ts"
 import { cardOfStop, type MapCall, type SystemMap } from "../../../../worker/protocol/map.ts"
 import { sentences } from "../scene.ts"
 import { mapText } from "./text.ts"
-import { troubleSentence } from "./trouble-text.ts"
+import { faultSentence } from "./fault-text.ts"
 
 function groupOf({ kind, failure }: MapCall): "calls" | "optional" | "failing" | "blocked" | "outside" | "unused" {
   if (failure) return failure === "blocked" ? "blocked" : "failing"
@@ -15,14 +15,14 @@ export const calleeName = ({ to, source }: MapCall, { backends }: SystemMap): st
   to ? baseName(cardOfStop(to, backends)) : (source?.address ?? "")
 
 export function spokenOf(key: string, system: SystemMap): string {
-  const { calls, backends, entrances, troubles } = system
+  const { calls, backends, entrances, faults } = system
   const list = (names: readonly string[]): string => [...new Set(names)].join(", ")
-  const trouble = troubles.find((each) => each.key === key)
+  const fault = faults.find((each) => each.key === key)
   const exposure = entrances.find((each) => each.key !== key && cardOfStop(each.key, backends) === key)
   const callers = calls.filter(({ to = "", kind }) => cardOfStop(to, backends) === key && kind !== "unused")
   const own = calls.filter(({ from }) => from === key)
   return sentences(
-    trouble && trouble.role !== "affected" && troubleSentence(trouble),
+    fault && fault.role !== "affected" && faultSentence(fault),
     exposure && mapText("spoken>exposed", { type: exposure.type }),
     ...[...new Set(own.map(groupOf))].map((group) =>
       mapText(`spoken>${group}`, {

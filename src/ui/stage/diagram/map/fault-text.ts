@@ -1,19 +1,19 @@
 import { translateMessage } from "../../../../messages/format.ts"
 import { addPathMessages, wordsText } from "../../../../messages/path-text.ts"
-import type { Trouble } from "../../../../worker/protocol/map.ts"
+import type { CardFault } from "../../../../worker/protocol/map.ts"
 import { factText, sentences } from "../scene.ts"
 import { mapText } from "./text.ts"
 
 addPathMessages()
 
 /** The fault, and then what its card or its path knows of the reason. */
-export function troubleSentence(
-  { say, about, detail, sentences: more = [] }: Trouble,
+export function faultSentence(
+  { say, about, detail, sentences: more = [] }: CardFault,
   reachesVisitors = false,
 ): string {
-  const fault = mapText(`trouble>${say}`, about)
+  const words = mapText(`fault>${say}`, about)
   return sentences(
-    reachesVisitors ? mapText("visitorsFail", { fault }) : fault,
+    reachesVisitors ? mapText("visitorsFail", { fault: words }) : words,
     say !== "dnsDown" && factText(translateMessage, detail),
     ...more.map(wordsText),
   )
