@@ -123,7 +123,7 @@ test("a view can be exported, presented, compared with another branch and shared
 
   await show(page, "application")
   await expectFacts(box(page, "configmaps/default/settings"), "does not exist")
-  await expect(page.locator('[data-to="configmaps/default/settings"]')).toHaveAttribute("data-state", "broken")
+  await expect(box(page, "configmaps/default/settings").locator("[data-look]")).toHaveAttribute("data-look", "failed")
   await cluster.send({ type: "fork" })
   await page.getByTestId("side-by-side").click()
   await cluster.run("kubectl create configmap settings")
