@@ -1,7 +1,7 @@
 // Who calls whom, and where it breaks. The page draws it together with the graph, which has the cards' objects.
 import type { CallKind } from "../../core/api/calls/contract.ts"
 import type { Values, Words } from "../../teaching/diagnosis/phrases.ts"
-import type { Fact } from "./diagram.ts"
+import type { Fact } from "./fact.ts"
 import type { Field } from "./path.ts"
 
 export { callKinds, type CallKind } from "../../core/api/calls/contract.ts"

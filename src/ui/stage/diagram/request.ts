@@ -23,7 +23,7 @@ const hostsMax = 64
 const useExpectsManyPods = (): boolean => useWorld(({ diagram }) => (diagram.desiredPods ?? 0) > podsMax)
 
 /** Whether there are too many Pods for a card each, or soon will be. */
-export function useHasManyPods(): boolean {
+function useHasManyPods(): boolean {
   const isGrowing = useExpectsManyPods()
   return usePlacement(({ count }) => count > (isGrowing ? podsMaxWhileGrowing : podsMax))
 }

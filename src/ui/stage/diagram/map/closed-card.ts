@@ -2,12 +2,12 @@
 import type { CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { slotsSpan } from "../cards/slots.ts"
-import { cardBlock, type Block } from "../layout/block.ts"
+import type { Block } from "../layout/block.ts"
 import { atEnd, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, IconName, Mark, Row, Span, Tone } from "../layout/content.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import { rowWidth } from "../layout/typeset.ts"
+import { lineHeightOf, rowWidth } from "../layout/typeset.ts"
 import { factText } from "../scene.ts"
 import { mapText } from "./text.ts"
 
@@ -69,7 +69,16 @@ export function briefBlock(sheet: Sheet, brief: Brief, widthMin: number): Block 
     ...frame,
     rows: [title, stateRow(sheet, brief, width - sheet.insetOf(frame))],
   })
-  return cardBlock(sheet, cardAt, Math.max(widthMin, sheet.naturalWidth(frame)))
+  const { padY, body, small } = sheet.density
+  return {
+    width: Math.max(widthMin, sheet.naturalWidth(frame)),
+    height: 2 * padY + lineHeightOf(body) + lineHeightOf(small),
+    stretches: true,
+    place(rect, parent) {
+      sheet.place(cardAt(rect.width), rect, parent)
+      return []
+    },
+  }
 }
 
 /** A slot for each Pod, or else the shape of the status. */

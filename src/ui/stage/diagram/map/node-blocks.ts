@@ -1,6 +1,7 @@
 // The card for each kind of node.
 import { unreachable } from "../../../../core/base/assert.ts"
 import { baseName } from "../../../../core/base/base-name.ts"
+import { derived } from "../../../../core/base/memo.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { cardOfStop, type CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
@@ -21,18 +22,13 @@ import { spokenOf } from "./speech.ts"
 import { mapText } from "./text.ts"
 import type { Unit } from "./units.ts"
 
-export function namespaceTitle({ t, density }: Sheet, id: string, name: string): Card {
-  const title = phrase(text(t("views>cluster>namespace"), "muted", density.small), text(name, "label", density.small))
-  return { id, frame: "none", rows: [row(title)] }
-}
-
 export function areaTitle(sheet: Sheet, { facts, isGrouped }: MapModel, name: string): Card {
+  const { t, density } = sheet
   const id = namespaceId(name)
-  const title = namespaceTitle(sheet, `namespace:${name}`, name)
-  const rows = [row(...title.rows.flat(), facts.graph.terminating?.includes(id) && terminatingPhrase(sheet))]
-  return isGrouped
-    ? { ...title, id, rows, description: mapText("namespace", { name }), disclosure: "open" }
-    : { ...title, rows }
+  const title = phrase(text(t("views>cluster>namespace"), "muted", density.small), text(name, "label", density.small))
+  const rows = [row(title, facts.graph.terminating?.includes(id) && terminatingPhrase(sheet))]
+  if (!isGrouped) return { id: `namespace:${name}`, frame: "none", rows }
+  return { id, frame: "none", rows, description: mapText("namespace", { name }), disclosure: "open" }
 }
 
 const roleOf = ({ system }: MapFacts, fault: CardFault | undefined): Brief["role"] =>
@@ -94,14 +90,20 @@ function briefOfObject(
   }
 }
 
+/** A closed card says the same at every size, and a layout tries many. */
+const knownBriefs = derived((_: MapModel) => new Map<string, Brief>())
+
 export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
   const { facts } = model
   const { id } = node
   const fault = facts.system.faults.find(({ key }) => model.nodeOf.get(key) === id)
   const brief = (content: Brief): Block => briefBlock(sheet, content, widths.closed)
   switch (node.type) {
-    case "closed":
-      return brief(briefOfUnit(sheet, model, node.unit, fault))
+    case "closed": {
+      const content = knownBriefs(model).get(id) ?? briefOfUnit(sheet, model, node.unit, fault)
+      knownBriefs(model).set(id, content)
+      return brief(content)
+    }
     case "open": {
       const inside = model.insides.get(id) ?? insideOf(facts, node.unit, node.chains)
       return openBlock(sheet, facts, inside, { widths, effort, fault, spoken: spokenOf(id, facts.system) })

@@ -31,7 +31,7 @@ export interface Nodes {
 }
 
 /** With more workloads than this, each namespace is one card until it is opened. */
-export const ungroupedMax = 40
+const ungroupedMax = 40
 
 export const namespaceId = (name: string): string => `namespaces/${name}`
 
