@@ -50,13 +50,13 @@ export const workloadKeyOf = (index: ObjectIndex, key: string): string =>
 /** The workloads that pass a test, by name. One that another owns, such as a ReplicaSet, is part of its owner. */
 export function workloadsIn(
   index: ObjectIndex,
-  isWanted: (object: ApiObject, key: string) => boolean,
+  isIncluded: (object: ApiObject, key: string) => boolean,
 ): readonly Workload[] {
   const services: readonly Service[] = objectsOf(index, "services")
   const podsOf = groupBy(index.pods, (pod) => workloadKeyOf(index, podKey(pod)))
   const nameOf = ([, { metadata }]: readonly [string, ApiObject]): string => metadata.name
   return [...index.all]
-    .filter(([key, object]) => isWorkload(key) && !isWorkload(index.ownerKey(object)) && isWanted(object, key))
+    .filter(([key, object]) => isWorkload(key) && !isWorkload(index.ownerKey(object)) && isIncluded(object, key))
     .toSorted((a, b) => Number(nameOf(a) > nameOf(b)) - Number(nameOf(a) < nameOf(b)))
     .map(([key, object]) => {
       const { name, namespace } = object.metadata

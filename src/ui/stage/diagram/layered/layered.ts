@@ -32,7 +32,7 @@ const laneWidth = 8
 /** A lane gives way less readily than a card, so that long lines stay straight. */
 const laneWeight = 2
 
-const rankingsOf = derived((_: Graph) => new Map<string, Ranking>())
+const rankingsOf = derived<Graph, Map<string, Ranking>>(() => new Map())
 
 export function cachedRanking(graph: Graph, options: RankOptions): Ranking {
   const [known, key] = [rankingsOf(graph), `${options.capacity} ${options.isBundled}`]

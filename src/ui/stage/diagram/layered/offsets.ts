@@ -18,14 +18,14 @@ export interface Strip {
 export const lengthOf = (slots: readonly Slot[]): number => slots.reduce((sum, { size }) => sum + size, 0)
 
 /**
- * The centres that are nearest to the wanted ones without any overlap. Slots that would collide form a run, which moves
+ * The centres that are nearest to the desired ones without any overlap. Slots that would collide form a run, which moves
  * as one to the mean of their wishes ("pool adjacent violators").
  */
-function settle({ slots, start, end }: Strip, wanted: (id: string) => number): readonly number[] {
+function settle({ slots, start, end }: Strip, desired: (id: string) => number): readonly number[] {
   const packedCentres = slots.map(({ size }, i) => lengthOf(slots.slice(0, i + 1)) - size / 2)
   const runs: { shift: number; weight: number; count: number }[] = []
   for (const [i, { id, weight }] of slots.entries()) {
-    let run = { shift: wanted(id) - (packedCentres[i] ?? 0), weight, count: 1 }
+    let run = { shift: desired(id) - (packedCentres[i] ?? 0), weight, count: 1 }
     for (let last = runs.at(-1); last && last.shift > run.shift; last = runs.at(-1)) {
       runs.pop()
       const total = last.weight + run.weight
@@ -59,12 +59,12 @@ export function centresOf(
   }
   const sweep = (order: readonly Strip[], neighbours: (id: string) => readonly string[]): void => {
     for (const strip of order) {
-      const wanted = (id: string): number => {
+      const desired = (id: string): number => {
         const known = neighbours(id).flatMap((each) => centres.get(each) ?? [])
         if (known.length > 0) return known.reduce((sum, each) => sum + each, 0) / known.length
         return centres.get(id) ?? (strip.start + strip.end) / 2
       }
-      for (const [i, centre] of settle(strip, wanted).entries()) centres.set(strip.slots[i]?.id ?? "", centre)
+      for (const [i, centre] of settle(strip, desired).entries()) centres.set(strip.slots[i]?.id ?? "", centre)
     }
   }
   const both = (id: string): readonly string[] => [...(before.get(id) ?? []), ...(after.get(id) ?? [])]

@@ -91,7 +91,7 @@ function briefOfObject(
 }
 
 /** A closed card says the same at every size, and a layout tries many. */
-const knownBriefs = derived((_: MapModel) => new Map<string, Brief>())
+const knownBriefs = derived<MapModel, Map<string, Brief>>(() => new Map())
 
 export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
   const { facts } = model

@@ -35,9 +35,9 @@ const podWidthShare = 1.2
 function podBlock(sheet: Sheet, facts: MapFacts, { pods }: Unit, appearance: Appearance, widths: Widths): Block {
   const { object } = appearance
   if (facts.openPod?.object.key === object.key) {
-    const wanted = Math.max(openPodWidths.min, Math.min(openPodWidths.max, 3.2 * widths.card))
+    const desired = Math.max(openPodWidths.min, Math.min(openPodWidths.max, 3.2 * widths.card))
     const subject = podSubject({ detail: facts.openPod, appearance, services: [] })
-    return nested(sheet, subject, Math.min(wanted, widths.open - 4 * sheet.density.padX))
+    return nested(sheet, subject, Math.min(desired, widths.open - 4 * sheet.density.padX))
   }
   // Siblings state a common problem once.
   const problem = factText(sheet.t, object.problem)
