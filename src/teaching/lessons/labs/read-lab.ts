@@ -15,7 +15,7 @@ const diagram: Lesson["diagram"] = {
   messages: "action",
 }
 
-/** The subjects whose objects only the Application view draws. */
+/** The subjects whose objects only the map draws. */
 const objectTopics = /rbac|role|service ?account|config ?map|secret|volume|\bpvc?\b|storage|network ?polic|quota/i
 
 function stepsOf({ id, kind, title, verify }: Page, blocks: readonly Block[]): readonly Step[] {

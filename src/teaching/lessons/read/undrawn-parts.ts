@@ -2,7 +2,7 @@
 import { diagramParts, type DiagramPart } from "../../../world/scenarios/direction.ts"
 import { diagramViews, type DiagramView, type Lesson, type Problem } from "../contract.ts"
 
-/** The Application view always draws Pods, which is what `nodes` and `pods` ask of it. */
+/** The map always draws Pods, which is what `nodes` and `pods` ask of it. */
 const partsByView: Readonly<Record<DiagramView, readonly DiagramPart[]>> = {
   cluster: diagramParts.filter((part) => part !== "rbac" && part !== "keys"),
   application: [
@@ -13,6 +13,7 @@ const partsByView: Readonly<Record<DiagramView, readonly DiagramPart[]>> = {
     "replicasets",
     "services",
     "routes",
+    "namespaces",
     "users",
     "entrances",
     "config",

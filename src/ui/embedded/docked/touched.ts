@@ -12,7 +12,7 @@ export interface Touched {
   readonly keys: readonly string[]
 }
 
-/** Only the Application view draws these. */
+/** Only the map draws these. */
 const attachments =
   `horizontalpodautoscalers configmaps secrets persistentvolumeclaims persistentvolumes networkpolicies
   poddisruptionbudgets resourcequotas serviceaccounts roles rolebindings clusterroles clusterrolebindings`.split(/\s+/)

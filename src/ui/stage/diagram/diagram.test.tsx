@@ -349,7 +349,7 @@ describe("requests on their way", () => {
   })
 })
 
-test("the Application view is empty with only the API server's Service", async () => {
+test("the map is empty with only the API server's Service", async () => {
   await open("application", { graph: graphOf([serviceOf("kubernetes")]) })
   expect(screen.getByTestId("diagram-view").textContent).toMatch(/no workloads or Services yet/)
 })

@@ -49,6 +49,7 @@ export interface CallCount {
 const perSecondMax = 12
 /** So many may follow each other at once, as random arrivals do. */
 const burstMax = 4
+const callBurstMax = 2
 const entriesMax = 160
 const silentSpan = seconds(2)
 /** After this long without a reader, as in a hidden tab, no more requests are followed. */
@@ -209,8 +210,11 @@ export class JourneyLog {
     const counted = this.#counts.get(key) ?? { ...call, count: 0 }
     this.#counts.set(key, counted)
     counted.count++
-    if ((this.#callTurns.get(key) ?? 0) > now || this.#open.size >= entriesMax) return false
-    this.#callTurns.set(key, now + interval * Math.max(1, this.#callTurns.size))
+    const share = interval * Math.max(1, this.#callTurns.size)
+    // One request can make several calls to an address, of which only the last fails.
+    const turn = Math.max(this.#callTurns.get(key) ?? -Infinity, now - (callBurstMax - 1) * share)
+    if (turn > now || this.#open.size >= entriesMax) return false
+    this.#callTurns.set(key, turn + share)
     return true
   }
 }

@@ -59,7 +59,7 @@ function meantBy(named: ServiceName, caller: Workload, { ctx, workloads, service
         others.map((each) => each.name),
       )
   const namesakes = others.filter((each) => each.name === name)
-  const meant = namesakes.find(({ namespace }) => namespace === named.namespace) ?? namesakes[0]
+  const meant = namesakes.find(({ namespace }) => namespace === named.namespace) ?? (namesakes.length === 1 ? namesakes[0] : undefined)
   if (meant) return serviceKeyOf(meant)
   return neighbours.find((each) => each !== caller && each.object.metadata.name === named.name)?.key
 }
@@ -76,8 +76,11 @@ function targetOf(call: ContainerCall, kind: CallKind, caller: Workload, system:
 const precedence: readonly CallKind[] = ["needed", "start", "optional", "outside", "unused"]
 
 /** A simulated program assumes nothing about the outside, and ignores the addresses that it has no use for. */
-const kindOf = (call: ContainerCall): CallKind =>
-  call.isByStandIn || call.kind !== "needed" || isDependency(call) ? call.kind : "unused"
+function kindOf(call: ContainerCall): CallKind {
+  if (call.isByStandIn) return call.kind
+  if (call.kind === "outside") return isDependency(call) && !call.targets[0].host.includes(".") ? "needed" : "outside"
+  return call.kind !== "needed" || isDependency(call) ? call.kind : "unused"
+}
 
 function addressOf(call: ContainerCall): string {
   const [{ host, port }] = call.targets

@@ -287,6 +287,11 @@ describe("a fault @slow", () => {
     expect(system.faults[0]?.reachesVisitors).toBe(true)
   })
 
+  test("in a name that a simulated program needs is on that program, though no Service is like it", () => {
+    const shop = objectsOfWorkload({ name: "api", image: "orrery.dev/shop/api:1.0", port: 8080, env: { CACHE_HOST: "carts" } })
+    expect(marksOf(after(shop).look().system).causes).toEqual(["api unknownName"])
+  })
+
   test("in the visitors' own address blames no card", () => {
     const watcher = after([])
     watcher.sendVisitors("web.default:9999", 2)

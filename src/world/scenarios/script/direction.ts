@@ -37,7 +37,7 @@ export const directionShape = record({
   ),
   exclude: optional(
     described(
-      "Namespaces that are not drawn. NAMESPACE/NAME, or /NAME without a namespace, takes the objects of that name, and what they own, out of the Cluster, Application and Pod views",
+      "Namespaces that are not drawn. NAMESPACE/NAME, or /NAME without a namespace, takes the objects of that name, and what they own, out of the Cluster, Map and Pod views",
       list(key, { max: 10 }),
     ),
   ),
