@@ -28,3 +28,11 @@ export function setCardOpen(id: string, isOpen: boolean): void {
 export const chooseCall = (chosenCall: string | undefined): void => openedCards.setState({ chosenCall })
 
 export const forgetOpenedCards = (): void => openedCards.setState(openedCards.getInitialState())
+
+/** Collapses the card that the user opened last. Returns whether there was one. */
+export function collapseLastCard(): boolean {
+  const { inside, toggled } = openedCards.getState()
+  const id = inside ?? [...toggled].findLast(([, isOpen]) => isOpen)?.[0]
+  if (id !== undefined) setCardOpen(id, false)
+  return id !== undefined
+}

@@ -92,6 +92,7 @@ export type FaultName =
   | "somePodsFail"
   | "serviceBroken"
   | "noService"
+  | "noWorkload"
   | "wrongName"
   | "unknownName"
   | "wrongPort"

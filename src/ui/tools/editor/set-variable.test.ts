@@ -118,3 +118,29 @@ test("a CronJob's variable is in the template of its Jobs", () => {
   }
   expect(set(cronJob(deployment), "db:5432", { ...web, kind: "CronJob" })).toBe(cronJob(edited))
 })
+
+describe("a text that says more than the cluster", () => {
+  test("keeps the entries that were typed and not yet applied", () => {
+    const added = withVariable(edited, web, "ORRERY_CALLS", (written) => `${written},cache:6379`)
+    expect(added).toBe(edited.replace("db:5432", "db:5432,cache:6379"))
+  })
+
+  test("is left alone if it has no namespace, and may be for a namesake", () => {
+    const target = { ...web, namespace: "staging", hasNamesake: true }
+    expect(withVariable(deployment, target, "ORRERY_CALLS", "db:5432")).toBe(deployment)
+  })
+
+  test("is left alone if its container gets its variables through a merge key", () => {
+    const text = `kind: Deployment
+metadata: {name: web}
+base: &base {env: [{name: A, value: b}]}
+spec:
+  template:
+    spec:
+      containers:
+      - name: app
+        <<: *base
+`
+    expect(set(text, "db:5432")).toBe(text)
+  })
+})

@@ -78,6 +78,12 @@ function hasMixedVariables(key: string, { workloads }: System): boolean {
   return new Set(pods.map(({ spec }) => JSON.stringify(spec.containers.map(({ env }) => env)))).size > 1
 }
 
+function nodesOf(card: string, system: System): string {
+  const behind = system.workloads.filter(({ key }) => cardsBehind(card, system).includes(key))
+  const nodes = new Set(behind.flatMap(({ pods }) => pods.filter(isServing).flatMap(({ spec }) => spec.nodeName ?? [])))
+  return [...nodes].toSorted().slice(0, 4).join(", ") + (nodes.size > 4 ? ", …" : "")
+}
+
 const rolePrecedence: readonly CardFault["role"][] = ["cause", "suspect", "affected"]
 
 export function healthOf(calls: readonly FoundCall[], system: System, evidence: Evidence): Health {
@@ -107,7 +113,8 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
     if (isDown) add(faultOfCallee(key, system))
     else if (seen?.failure === "error") add({ key, role: "cause", say: "errors", about })
     // Silence is the callee's fault only if the request got there, and the gates know of no other reason.
-    else if (seen?.hasArrived && evidence.withGates) add({ key, role: "cause", say: "silent", about })
+    else if (seen?.hasArrived && evidence.withGates)
+      add({ key, role: "cause", say: "silent", about: { ...about, nodes: nodesOf(key, system) } })
   }
   for (const { call, callee, stop, seen } of needed) {
     const mayHaveOldAddress = seen?.failure !== "error" && hasMixedVariables(call.from, system)

@@ -59,9 +59,13 @@ function meantBy(named: ServiceName, caller: Workload, { ctx, workloads, service
         others.map((each) => each.name),
       )
   const namesakes = others.filter((each) => each.name === name)
-  const meant = namesakes.find(({ namespace }) => namespace === named.namespace) ?? (namesakes.length === 1 ? namesakes[0] : undefined)
+  const meant =
+    namesakes.find(({ namespace }) => namespace === named.namespace) ??
+    (namesakes.length === 1 ? namesakes[0] : undefined)
   if (meant) return serviceKeyOf(meant)
-  return neighbours.find((each) => each !== caller && each.object.metadata.name === named.name)?.key
+  // The name of a workload is often taken for that of its Service.
+  const [own] = neighbours.find((each) => each !== caller && each.object.metadata.name === named.name)?.services ?? []
+  return own && serviceKeyOf(own.metadata)
 }
 
 function targetOf(call: ContainerCall, kind: CallKind, caller: Workload, system: System): string | undefined {

@@ -273,7 +273,7 @@ describe("a fault @slow", () => {
 
   test("of a deleted Deployment is on its Service, and not on a neighbour", () => {
     const { causes, affected } = marksOf(visited(after(["kubectl delete deployment seats"])).system)
-    expect([causes, affected]).toEqual([["seats broken"], ["bookings", "web"]])
+    expect([causes, affected]).toEqual([["seats noWorkload"], ["bookings", "web"]])
   })
 
   test("behind a Service of two workloads is the cause, and not that Service", () => {
@@ -288,8 +288,21 @@ describe("a fault @slow", () => {
   })
 
   test("in a name that a simulated program needs is on that program, though no Service is like it", () => {
-    const shop = objectsOfWorkload({ name: "api", image: "orrery.dev/shop/api:1.0", port: 8080, env: { CACHE_HOST: "carts" } })
+    const shop = objectsOfWorkload({
+      name: "api",
+      image: "orrery.dev/shop/api:1.0",
+      port: 8080,
+      env: { CACHE_HOST: "carts" },
+    })
     expect(marksOf(after(shop).look().system).causes).toEqual(["api unknownName"])
+  })
+
+  test("in an address that has a workload's name, and not that of its Service, is on the caller", () => {
+    const steps = objectsOfWorkload({ name: "votes", port: 80 }).map((each) =>
+      each["kind"] === "Service" ? { ...each, metadata: { name: "ballots" } } : each,
+    )
+    const { faults } = after([...steps, "kubectl set env deployment/films VOTES_URL=http://votes"]).look().system
+    expect(faults[0]).toMatchObject({ say: "wrongName", about: { caller: "films", meant: "ballots" } })
   })
 
   test("in the visitors' own address blames no card", () => {

@@ -32,7 +32,9 @@ export function faultOfWorkload(key: string, system: System): CardFault | undefi
     const status = typeof first.status === "string" ? first.status.replace(/ \d+\/\d+$/, "") : ""
     const counts = { count: failing.length, all: pods.length, status: first.look === "unknown" ? "" : status }
     const say = isServing || first.look === "ready" ? "somePodsFail" : "podsFail"
-    return { key, role: "cause", say, about: { ...about, ...counts }, detail: first.problem ?? first.status }
+    // Pods that fail beside ready ones, as in a stuck rollout, get no requests.
+    const role = isServing && first.look !== "ready" ? "suspect" : "cause"
+    return { key, role, say, about: { ...about, ...counts }, detail: first.problem ?? first.status }
   }
   if (workload.problem) return { key, role: "cause", say: "broken", about, detail: workload.problem }
   // A Service lags a moment behind its Pods, and then has only the plain symptom.
@@ -66,11 +68,10 @@ export function faultsOfOthers({ graph, backends }: System): readonly CardFault[
     role === "route" || role === "gateway" || (role === "service" && look === "failed" && !backends[key]?.length)
   return graph.objects
     .filter((object) => object.problem && !object.missing && (isOwnCard(object) || object.key === dnsService))
-    .map(({ key, kind, name, problem: detail }) => ({
-      key,
-      role: "cause",
-      say: key === dnsService ? "dnsDown" : "broken",
-      about: { name: `${kind} ${name}` },
-      detail,
-    }))
+    .map(({ key, kind, name, role, problem: detail }): CardFault => {
+      // The selector's nearest Pods belong to other workloads, so naming them would mislead.
+      if (role === "service")
+        return { key, role: "cause", say: key === dnsService ? "dnsDown" : "noWorkload", about: { name } }
+      return { key, role: "cause", say: "broken", about: { name: `${kind} ${name}` }, detail }
+    })
 }

@@ -1,5 +1,6 @@
 // Changes a workload's calls as its user would: with kubectl, and in the manifest that the editor has open.
 import { baseName } from "../../../../core/base/base-name.ts"
+import { seconds } from "../../../../core/base/time.ts"
 import {
   callsVariable,
   cardOfStop,
@@ -28,6 +29,8 @@ export function useCanEditCalls(): boolean {
 /** The values that were just written, by workload and container. The map has them only a moment later. */
 const justWritten = new Map<string, string>()
 const mapDelayMillis = 1_500
+/** The page learns the time with each frame, so its clock is a little behind that of the command. */
+const undoSlack = seconds(1)
 
 async function writeVariable(
   workload: string,
@@ -39,7 +42,8 @@ async function writeVariable(
   if (!kind || !name || !namespace) return
   const { container, hasSiblings } = variable
   const key = `${workload} ${container}`
-  const value = edit(justWritten.get(key) ?? variable.value)
+  const before = justWritten.get(key) ?? variable.value
+  const value = edit(before)
   justWritten.set(key, value)
   const line = quoted([
     "kubectl",
@@ -50,6 +54,7 @@ async function writeVariable(
     ...(hasSiblings ? ["-c", container] : []),
     value === "" ? `${callsVariable}-` : `${callsVariable}=${value}`,
   ])
+  const { now: writtenAt, booted, branch } = world.getState()
   const result = await runLine(line)
   setTimeout(() => justWritten.get(key) === value && justWritten.delete(key), result?.exit === 0 ? mapDelayMillis : 0)
   if (result?.exit !== 0) return

@@ -51,7 +51,10 @@ function graphOf({ graph, appearances }: MapFacts, objects: readonly GraphObject
 export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[]): Inside {
   const shown = (objects: readonly GraphObject[]): readonly GraphObject[] =>
     objects.filter((each) => isShown(facts, each))
-  const revisions = shown(unit.revisions).filter((each) => isWorthShowing(each, unit.revisions))
+  const revisions = shown(unit.revisions).filter(
+    (each) =>
+      isWorthShowing(each, unit.revisions) && (each.revision?.stage !== "retired" || !facts.toggled.has(unit.key)),
+  )
   const ownerOf = new Map(
     facts.graph.edges.flatMap(({ from, to, type }) => (type === "owns" ? [[to, from] as const] : [])),
   )

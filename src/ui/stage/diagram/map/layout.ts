@@ -45,6 +45,8 @@ const widthChoices: readonly Omit<Widths, "open">[] = [
 ]
 /** A narrower pane is as likely to suit a map from the top. */
 const landscapeWidthMin = 700
+/** A card that is opened beside closed ones takes half the pane, or this. */
+const openWidthMin = 440
 
 function effortAt({ density, pane }: Sheet): Effort {
   if (density.level === level.packed) return "wrapped"
@@ -71,10 +73,15 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   const titleOf = (area: string): Card | undefined => (area === "" ? undefined : areaTitle(sheet, model, area))
   const gaps = [density.level < level.dense ? 44 : 34, 84] as const
   const blockAt = (choice: Omit<Widths, "open">): Block => {
-    const widths = { ...choice, open: room.width }
+    const widths = {
+      ...choice,
+      open: isLookingInside && !model.facts.openPod ? Math.max(openWidthMin, room.width / 2) : room.width,
+    }
     const blocks = new Map([
       ...model.entrances.map((node) => [node.id, entranceBlock(sheet, node)] as const),
-      ...model.nodes.map((node) => [node.id, blockOf(sheet, model, node, widths, effort)] as const),
+      ...model.nodes.map(
+        (node) => [node.id, blockOf(sheet, model, node, widths, isLookingInside ? "wrapped" : effort)] as const,
+      ),
     ])
     return arranged(
       sheet,

@@ -52,7 +52,11 @@ export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
     const [cause] = system.faults
     return (
       <>
-        {cause ? <Cause cause={cause} faults={system.faults} /> : <Hint model={model} canEdit={onAdd !== undefined} />}
+        {cause ? (
+          <Cause cause={cause} faults={system.faults} deadEnd={onAdd && deadEndIn(model)} />
+        ) : (
+          <Hint model={model} canEdit={onAdd !== undefined} />
+        )}
         {onAdd && (
           <button
             type="button"
@@ -75,7 +79,13 @@ export function MapBar({ model, onAdd, refusal, onDismiss }: Props): ReactNode {
   )
 }
 
-function Cause({ cause, faults }: { readonly cause: CardFault; readonly faults: readonly CardFault[] }): ReactNode {
+interface CauseProps {
+  readonly cause: CardFault
+  readonly faults: readonly CardFault[]
+  readonly deadEnd: string | undefined
+}
+
+function Cause({ cause, faults, deadEnd }: CauseProps): ReactNode {
   const [canAsk, seesGates, showsPaths] = [useCan("askWhy"), useCan("seeGates"), useCanShowPaths()]
   const hasPath = cause.reachesVisitors === true && seesGates && showsPaths
   const others = faults.filter(({ role }) => role !== "affected").length - 1
@@ -85,6 +95,9 @@ function Cause({ cause, faults }: { readonly cause: CardFault; readonly faults: 
         {faultSentence(cause, cause.reachesVisitors)}
       </span>{" "}
       {others > 0 && <span className="text-muted">{mapText("moreFaults", { count: others })} </span>}
+      {deadEnd && !cause.reachesVisitors && (
+        <span className="text-muted">{mapText("hint>deadEnd", { name: deadEnd })} </span>
+      )}
       {cause.field && (
         <span className="mr-1">
           <FieldLink key={JSON.stringify(cause.field)} field={cause.field} />{" "}
@@ -118,6 +131,17 @@ function uncalledIn({ facts: { system }, graph, units, prefix, collectors }: Map
     .map(({ key }) => withoutPrefix(baseName(key), prefix))
 }
 
+/** An exposed stand-in without calls, in a system that has some. Its addresses are probably built into its image. */
+function deadEndIn({ facts: { system }, graph, entrances }: MapModel): string | undefined {
+  const entered = graph.links.filter(({ from }) => entrances.some(({ id }) => id === from)).map(({ to }) => to)
+  const callsNothing = (card: string): boolean =>
+    !graph.links.some(({ from }) => from === card) &&
+    system.workloads.some(({ key, editable }) => key === card && editable.length > 0)
+  return graph.links.some(({ wire }) => wire.choice) && entered.every(callsNothing) && entered[0]
+    ? baseName(entered[0])
+    : undefined
+}
+
 function Hint({ model, canEdit }: { readonly model: MapModel; readonly canEdit: boolean }): ReactNode {
   const { calls } = model.facts.system
   const seesGates = useCan("seeGates")
@@ -129,7 +153,9 @@ function Hint({ model, canEdit }: { readonly model: MapModel; readonly canEdit: 
       : named,
   )
   const outside = calls.filter(({ kind }) => kind === "outside")
+  const deadEnd = canEdit ? deadEndIn(model) : undefined
   const wordsOf = (): string => {
+    if (deadEnd) return `${mapText("hint>deadEnd", { name: deadEnd })} ${mapText("hint>drag")}`
     if (uncalled.length > 0) return `${mapText("hint>uncalled", { names })} ${mapText("hint>drag")}`
     if (!model.graph.links.some(({ wire }) => wire.choice)) return seesGates ? mapText("hint>none") : ""
     if (calls.some(({ isDoubtful }) => isDoubtful)) return mapText("hint>doubtful")

@@ -9,6 +9,7 @@ import { showWholeCluster, useDirection } from "../direction.ts"
 import { fitDiagram, useFocus } from "../../../view-state/diagram-focus.ts"
 import { useDiagramView, setPresenting, setSideBySide } from "../../../view-state/diagram-view.ts"
 import { lecture } from "../../../view-state/lecture.ts"
+import { collapseLastCard } from "../../../view-state/opened-cards.ts"
 import { ViewTabs } from "./view-tabs.tsx"
 import { SearchField } from "../../../widgets/search-field.tsx"
 import { IconButton } from "../../../widgets/icon-button.tsx"
@@ -90,9 +91,11 @@ function PresentationControls() {
   const playing = useWorld((state) => state.playing)
   const time = useWorld(({ now }) => timeText(now))
   useEffect(() => {
-    const onKey = ({ key }: KeyboardEvent): void => {
+    const onKey = (event: KeyboardEvent): void => {
       if (lecture.getState().task) return
-      if (key === "Escape" && !document.querySelector("[role=menu], [role=dialog]")) stopPresenting()
+      if (event.key !== "Escape" || document.querySelector("[role=menu], [role=dialog]")) return
+      if (collapseLastCard()) event.stopPropagation()
+      else stopPresenting()
     }
     const focusTabs = (): void =>
       document

@@ -41,7 +41,9 @@ function DotLayer({ layout, asDrawn }: Props): ReactNode {
       const itinerary = asDrawn ? asDrawn(journey) : journey
       if (!itinerary) continue
       // On the map, one cross marks where a failure begins. A cross for each request would cover the cards that pass it on.
-      const isPassedOn = journey.outcome === "lost" && itinerary.stops.at(-1) !== journey.stops.at(-1)
+      const endsInside = itinerary.stops.at(-1) !== journey.stops.at(-1)
+      if (endsInside && journey.outcome === "waiting") continue
+      const isPassedOn = endsInside && journey.outcome === "lost"
       const drawn: Journey = { ...journey, ...itinerary, ...(isPassedOn && { outcome: "unknown" }) }
       dots.show(drawn, layout, (Math.max(0, journey.sentAt - since) / span) * spread)
     }
