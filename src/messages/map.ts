@@ -27,7 +27,7 @@ export const systemMap = {
     noService: "no Service",
     noWorkload: "no workload",
     wrongName: "wrong address",
-    unknownName: "wrong address",
+    unknownName: "lookup fails",
     wrongPort: "wrong port",
     portClosed: "port closed",
     policy: "{{policies}}",

@@ -62,7 +62,8 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
   if (gate.name === "name" && !cause) {
     if (!to.startsWith("services/")) return stop({ ...onCallee, say: "noService", field: undefined })
     const meant = system.index.all.get(to)?.metadata
-    if (!meant) return stop({ ...onCaller, say: "unknownName" })
+    // The Service may be what is missing, so no line is named as wrong.
+    if (!meant) return stop({ ...onCaller, say: "unknownName", field: undefined })
     const isNeighbour = meant.namespace === call.client?.metadata.namespace
     const name = isNeighbour ? meant.name : `${meant.name}.${meant.namespace}`
     return stop({ ...onCaller, say: "wrongName", about: { ...about, meant: name } })

@@ -54,7 +54,7 @@ async function writeVariable(
     ...(hasSiblings ? ["-c", container] : []),
     value === "" ? `${callsVariable}-` : `${callsVariable}=${value}`,
   ])
-  const { now: writtenAt, booted, branch } = world.getState()
+  const { now: writtenAt, booted } = world.getState()
   const result = await runLine(line)
   setTimeout(() => justWritten.get(key) === value && justWritten.delete(key), result?.exit === 0 ? mapDelayMillis : 0)
   if (result?.exit !== 0) return
@@ -65,9 +65,18 @@ async function writeVariable(
   // The text may have entries that were typed and not yet applied.
   const change = (written: string | undefined): string | undefined =>
     (written === undefined ? value : edit(written)) || undefined
-  changeOpenTexts((text) =>
-    withVariable(text, { kind, name, namespace, container, hasNamesake }, callsVariable, change),
-  )
+  const target = { kind, name, namespace, container, hasNamesake }
+  changeOpenTexts((text) => withVariable(text, target, callsVariable, change))
+  // Undo goes to a branch without the command. The next Apply must not bring the call back.
+  const revert = (written: string | undefined): string | undefined =>
+    (written ?? "") === value ? before || undefined : written
+  const { branch } = world.getState()
+  const unsubscribe = world.subscribe((state) => {
+    const isUndone = state.branch !== branch && state.now <= writtenAt + undoSlack
+    if (isUndone || state.booted !== booted) unsubscribe()
+    if (isUndone && state.booted === booted)
+      changeOpenTexts((text) => withVariable(text, target, callsVariable, revert))
+  })
 }
 
 export const variableOf = ({ from, source }: MapCall, { workloads }: SystemMap): CallsVariable | undefined =>

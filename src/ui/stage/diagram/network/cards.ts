@@ -4,6 +4,7 @@ import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, statusOf } from "../cards/object-card.ts"
 import { podCard } from "../cards/pod-card.ts"
 import { atEnd, badge, phrase, row, text, type Card } from "../layout/content.ts"
+import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import type { Connection, Fan } from "./fans.ts"
 
@@ -54,7 +55,8 @@ export function peerCard(sheet: Sheet, fan: Fan, { peer, reach }: Connection, ap
   const description = sheet.t("views>network>connection", { from, to, verdict: verdictText(sheet.t, reach) })
   const card = workloadCard(sheet, fan.prefix, peer, appearances)
   const verdict = row(statusOf(sheet, verdictLooks[reach.verdict], verdictText(sheet.t, reach)))
-  return { ...card, description, rows: [...card.rows, verdict] }
+  const isOneLine = sheet.density.level >= level.tight
+  return { ...card, description, rows: isOneLine ? [[...card.rows.flat(), ...verdict]] : [...card.rows, verdict] }
 }
 
 /** The subject, with the policies that isolate it. A single Pod is drawn as in the other views. */

@@ -12,7 +12,7 @@ import { fansOf, type Choice, type Connection, type Fan } from "./fans.ts"
 
 type Appearances = ReadonlyMap<string, Appearance>
 
-const cardWidthMax = 250
+const cardWidthMax = 280
 const gaps = [44, 150] as const
 /** Each line meets the subject at a point of its own, so that a bar blocks one line only. */
 const linePitch = 20
