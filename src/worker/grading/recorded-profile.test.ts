@@ -7,6 +7,7 @@ import { experimentLesson } from "../fixtures/experiment-lesson.ts"
 import { LessonAttempt, savedOf } from "../fixtures/lesson-attempt.ts"
 import type { LessonWork, Verification } from "../protocol/class-sheet.ts"
 import type { ExamResult } from "../protocol/grading.ts"
+import { latestProfile } from "../protocol/time.ts"
 import { grade } from "./grade.ts"
 import { hadOtherRules } from "./rules.ts"
 import { profileFlag, profileNote } from "./sheets/profile-note.ts"
@@ -54,7 +55,7 @@ describe("an exam that names no profile", () => {
   })
 
   test("grades a result of the latest profile without a note @slow", async () => {
-    expect(notesOf(await grade(scenario, submission(takenOn(6))))).toEqual([])
+    expect(notesOf(await grade(scenario, submission(takenOn(latestProfile))))).toEqual([])
   })
 
   test("does not let a result choose another profile, or overrule a file that names one @slow", async () => {

@@ -58,7 +58,7 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
       ref={group}
       tabIndex={-1}
       aria-label={mapText("call>title", names)}
-      className="flex min-w-0 flex-wrap items-center justify-center gap-x-3 outline-none"
+      className="relative flex min-w-0 flex-wrap items-center justify-center gap-x-3 pr-8 outline-none"
       data-testid="chosen-call"
       onKeyDown={({ key }) => key === "Escape" && close()}
     >
@@ -107,7 +107,7 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
           {mapText("call>remove")}
         </button>
       )}
-      <IconButton icon={X} label={mapText("call>close")} onClick={close} />
+      <IconButton icon={X} label={mapText("call>close")} className="absolute right-0" onClick={close} />
     </fieldset>
   )
 }
