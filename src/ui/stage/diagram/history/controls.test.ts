@@ -43,7 +43,8 @@ const given = (state: object): void => void Object.assign(page, usual, state)
 
 test.each([
   [undefined, {}, true],
-  [undefined, { view: "application" }, true],
+  [undefined, { view: "application" }, false],
+  ["auto", { view: "application" }, true],
   [undefined, { view: "pod", scenarioRun: {} }, true],
   [undefined, { traffic: traffic(0) }, false],
   [undefined, { scenarioRun: { isOfLesson: true } }, false],
