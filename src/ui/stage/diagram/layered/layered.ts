@@ -74,8 +74,9 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
   // Without a frame, the free room of the outermost cards lies outside the band.
   const insetOf = (title: Band["title"]): number => (title ? framePadding / 2 : -spacing / 2)
 
+  const areas = [...new Set(graph.nodes.map((node) => node.area ?? ""))]
   const bands: Band[] = []
-  for (const area of new Set(graph.nodes.map((node) => node.area ?? ""))) {
+  for (const area of areas) {
     const isMember = ({ node }: Item): boolean => (node?.area ?? "") === area && node !== undefined && !node.isEntrance
     const [firstRank, lastRank] = [
       ranking.ranks.findIndex((rank) => rank.some(isMember)),
@@ -109,7 +110,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
   function place(origin: Rect, parent: string | undefined): readonly Wire[] {
     const [alongOrigin, acrossOrigin] = isVertical ? [origin.y, origin.x] : [origin.x, origin.y]
     const shifted = ({ start, end }: Extent, by: number): Extent => ({ start: start + by, end: end + by })
-    const ranks = orderedRanks(ranking, graph.keepsOrder)
+    const ranks = orderedRanks(ranking, areas, graph.keepsOrder)
     const strips = ranks.flatMap((rank, i) =>
       bands.map((band): Strip => {
         const inset = insetOf(band.title)

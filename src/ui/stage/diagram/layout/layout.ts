@@ -72,7 +72,7 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
   const firstLevel = subject.firstLevel?.(pane) ?? level.spacious
   const comfortableWidth = subject.comfortableWidth(pane)
   const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
-  const attempt = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
+  const draw = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
     const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }
     const density = densities[detail] ?? densities[0]
     const sheet = new Sheet({ ...viewport, pane: room, density, previous: memory, reserve })
@@ -89,6 +89,15 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
       load,
       paneHeight: pane.height,
     }
+  }
+  // Where nothing fits, several of the ways below end at the most compact scale.
+  const attempts = new Map<string, Layout>()
+  const attempt = (scale: Scale, memory: Memory, reserve: number): Layout => {
+    if (memory.size > 0) return draw(scale, memory, reserve)
+    const name = `${scale.level} ${scale.zoom} ${reserve}`
+    const layout = attempts.get(name) ?? draw(scale, memory, reserve)
+    attempts.set(name, layout)
+    return layout
   }
   const firstThatFits = (candidates: readonly Scale[], reserve: number): Layout | undefined => {
     for (const scale of candidates) {

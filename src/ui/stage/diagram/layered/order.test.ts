@@ -1,0 +1,32 @@
+import { expect, test } from "vitest"
+import { orderedRanks } from "./order.ts"
+import { rankingOf } from "./ranks.ts"
+
+/** A link is written "a>b". An upper-case node is in the area "upper". */
+function orderOf(nodes: string, links: string, keepsOrder = false): readonly string[] {
+  const graph = {
+    nodes: nodes.split(" ").map((id) => ({ id, area: id === id.toUpperCase() ? "upper" : "" })),
+    links: links.split(" ").map(([from = "", , to = ""]) => ({ from, to })),
+  }
+  const ranking = rankingOf(graph, { capacity: Infinity, isBundled: false })
+  return orderedRanks(ranking, ["", "upper"], keepsOrder).map((rank) =>
+    rank.map(({ node }) => node?.id ?? "|").join(""),
+  )
+}
+
+test("removes the crossings of a tree", () => {
+  expect(orderOf("r a b c w x y z", "r>a r>b r>c a>z b>w b>y c>x")).toEqual(["r", "abc", "zwyx"])
+})
+
+test("puts a shared callee between its callers' own", () => {
+  expect(orderOf("a b s x y", "a>s b>s a>x b>y")).toEqual(["ab", "xsy"])
+})
+
+test("keeps each area together, and moves the cards of another to avoid a crossing", () => {
+  expect(orderOf("a b X y", "a>X b>y")).toEqual(["ba", "yX"])
+})
+
+test("moves only lanes if the nodes keep their order", () => {
+  expect(orderOf("a b m x y", "a>x b>m m>x m>y", true)).toEqual(["ab", "|m", "xy"])
+  expect(orderOf("a b x y", "a>y b>x", true)).toEqual(["ab", "xy"])
+})
