@@ -59,13 +59,13 @@ test("each page that the home leads to takes the focus, survives a reload, and B
   }
 })
 
-test("the sandbox opens with at most 28 controls outside the diagram, with the header's five links @medium", async ({
+test("the sandbox opens with at most 25 controls outside the diagram, with the header's five links @medium", async ({
   page,
 }) => {
   await page.goto("/?sandbox")
   for (const id of ["editor", "hint-apply", "terminal-options"]) await expect(page.getByTestId(id)).toBeVisible()
   await expect(page.getByTestId("terminal")).toHaveAttribute("data-ready", "true")
-  await expectControlsAtMost(page, 28)
+  await expectControlsAtMost(page, 25)
 })
 
 test("a view or tool appears with its content and stays, and the palette always has it @medium", async ({ page }) => {

@@ -115,11 +115,6 @@ test("the introductory lesson and the start of the next work by keyboard @long",
   await expect(page.locator("[data-here]")).toBeFocused()
   await pressButton(page, "Continue")
   await expect(shop(page)).toContainText("site 1.0")
-
-  // The sandbox no longer leads to the completed lesson.
-  await clickControl(page, "go-sandbox")
-  await page.getByTestId("hint-guide").click()
-  await expect(page.getByTestId("hand-in")).toBeVisible()
 })
 
 test("an undo does not cancel a lesson's crash, and a rewind pauses until the next action @long", async ({ page }) => {

@@ -1,5 +1,6 @@
 import { monaco } from "./support/editor.ts"
 import { expect, test } from "./support/fixtures.ts"
+import { clickControl } from "./support/page.ts"
 import { Terminal } from "./support/terminal.ts"
 
 test("a reload during an edit keeps the shell's directory, variables and aliases @slow", async ({
@@ -23,7 +24,7 @@ test("a reload of a playing cluster interrupts the command of every terminal @lo
   const terminal = await new Terminal(page).open()
   await terminal.submit("while true; do echo tick | tee ~/ticks; sleep 1; done")
   await terminal.expectText(/^tick/m)
-  await page.getByTestId("more-shells").click()
+  await clickControl(page, "more-shells")
   await terminal.focus()
   await terminal.submit("cd /tmp; A=2; ssh node-1")
   await terminal.expectText("root@node-1")

@@ -106,7 +106,7 @@ test.describe("line editing @slow", () => {
   test("each shell keeps its own line, and Escape then Tab leaves the terminal", async () => {
     const { page } = cluster()
     await terminal.type("half")
-    await page.getByTestId("more-shells").click()
+    await clickControl(page, "more-shells")
     await expect(page.getByTestId("place-laptop-2")).toHaveAttribute("aria-selected", "true")
     await terminal.expectText(/^(?![^]*half)[^]*\$$/)
     await terminal.press("Control+d")

@@ -141,6 +141,7 @@ const menus = {
   "other-speeds": /^speed-\d/,
   "history-menu": /^past-/,
   "time-menu": /^(previous-interesting|step|skip-quiet|follow|slower|faster)$/,
+  "terminal-options": /^more-shells$/,
   "file-menu": /^file-(new|open|save|download)/,
 }
 

@@ -31,7 +31,6 @@ export const diagram = {
     noCluster: "No cluster yet.",
     kubeadm: "Run `ssh {{host}}` in the terminal, then `kubeadm init --help`.",
     apply: "Apply the nginx example",
-    guide: "Take a lesson",
   },
   outside: {
     spoken: "{{name}}: {{is}}.",

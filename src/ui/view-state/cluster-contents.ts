@@ -8,9 +8,9 @@ export type ContentKind = (typeof contentKinds)[number]
 
 type Tool = "events" | "objects" | "traffic" | "browser"
 
-const shownBy: Readonly<Record<ContentKind, readonly (DiagramView | Tool | "namespace-filter")[]>> = {
-  actions: ["control-plane", "history", "sequence", "events", "objects"],
-  pods: ["application", "history", "events", "objects"],
+const shownBy: Readonly<Record<ContentKind, readonly (DiagramView | Tool | "namespace-filter" | "next-event")[]>> = {
+  actions: ["control-plane", "history", "sequence", "events", "objects", "next-event"],
+  pods: ["application", "history", "events", "objects", "next-event"],
   services: ["application", "traffic", "browser"],
   requests: ["path", "traffic"],
   namespaces: ["namespace-filter"],

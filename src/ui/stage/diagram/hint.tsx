@@ -1,12 +1,10 @@
-import { ArrowUpFromLine, GraduationCap } from "lucide-react"
+import { ArrowUpFromLine } from "lucide-react"
 import type { HostView } from "../../../worker/protocol/protocol.ts"
 import { applyFirstExample } from "../../tools/editor/load-example.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
 import { TextWithCode } from "../../widgets/text-with-code.tsx"
-import { isLive } from "../../platform/is-live.ts"
 import { useText } from "../../widgets/text.ts"
 import { Button } from "../../widgets/button.tsx"
-import { navigate } from "../../navigation/navigate.ts"
 
 const lacksApiServer = ({ processes }: HostView): boolean =>
   processes.some(({ name, condition }) => name === "kube-apiserver" && condition === "stopped")
@@ -35,18 +33,6 @@ export function Hint({ className }: { readonly className: string }) {
           <strong className="font-semibold @max-[1020px]:hidden">{t("hint>empty")} </strong>
           {t("hint>next")}
         </p>
-        {!isLive && (
-          <Button
-            icon={GraduationCap}
-            variant="secondary"
-            className="shrink-0"
-            aria-label={t("hint>guide")}
-            onClick={() => void navigate({ type: "course-start" })}
-            data-testid="hint-guide"
-          >
-            <span className="@max-[800px]:hidden">{t("hint>guide")}</span>
-          </Button>
-        )}
         <Button
           icon={ArrowUpFromLine}
           title={t("editor>applyHint")}

@@ -8,6 +8,8 @@ import { useText } from "../../widgets/text.ts"
 import { StripSlot } from "../../widgets/slot.tsx"
 import { TimeReadout } from "./time-readout.tsx"
 import { Branches } from "./branches.tsx"
+import { hasContentFor } from "../../view-state/cluster-contents.ts"
+import { useSettings } from "../../view-state/settings.ts"
 import { speedText } from "../../view-state/speed.ts"
 import { Track } from "./track.tsx"
 
@@ -18,7 +20,6 @@ const HistoryMenu = lazyComponent(async () => (await import("./time-menus.tsx"))
 export function Timeline({ playback, menus }: { readonly playback?: ReactNode; readonly menus?: ReactNode }) {
   const t = useText()
   const ready = useWorld(({ booted, failed }) => booted !== undefined && !failed)
-  const skipping = useWorld((state) => state.skipping)
   return (
     <div className="@container shrink-0">
       <StripSlot.Place className="@container/diagram bg-canvas" />
@@ -29,18 +30,7 @@ export function Timeline({ playback, menus }: { readonly playback?: ReactNode; r
       >
         {playback}
         <Speed ready={ready} />
-        <button
-          type="button"
-          disabled={!ready || skipping}
-          title={t("help>press>interesting")}
-          aria-keyshortcuts="N"
-          className={barButton}
-          onClick={pageActions.interesting.run}
-          data-testid="next-interesting"
-        >
-          <SkipForward size={14} aria-hidden="true" className="text-muted compact:hidden" />
-          {t("timeline>next")}
-        </button>
+        <NextEvent ready={ready} />
         <Track className="mx-3 h-full compact:mx-2 @max-[560px]:-order-1 @max-[560px]:mr-2 @max-[560px]:ml-0 @max-[560px]:h-9 @max-[560px]:basis-[calc(100%-96px)]" />
         {/* As wide as the summary beside the History strip, whose lanes end where the track does. */}
         <div className="contents shrink-0 items-center gap-1 @min-[600px]:flex @min-[600px]:min-w-45">
@@ -78,5 +68,28 @@ export function HistoryButton(): ReactNode {
     <BarMenu menu={HistoryMenu} data-testid="history-menu">
       {t("time>history")}
     </BarMenu>
+  )
+}
+
+function NextEvent({ ready }: { readonly ready: boolean }): ReactNode {
+  const t = useText()
+  const skipping = useWorld((state) => state.skipping)
+  const isOffered = useSettings(
+    ({ arrangement, clusterContents }) => arrangement !== "sandbox" || hasContentFor(clusterContents, "next-event"),
+  )
+  if (!isOffered) return null
+  return (
+    <button
+      type="button"
+      disabled={!ready || skipping}
+      title={t("help>press>interesting")}
+      aria-keyshortcuts="N"
+      className={barButton}
+      onClick={pageActions.interesting.run}
+      data-testid="next-interesting"
+    >
+      <SkipForward size={14} aria-hidden="true" className="text-muted compact:hidden" />
+      {t("timeline>next")}
+    </button>
   )
 }

@@ -55,9 +55,16 @@ function openNewShell(): void {
   openTerminal()
 }
 
+const newShellAction = (t: Text): Action => ({
+  id: "more-shells",
+  icon: Plus,
+  name: t("terminal>more"),
+  run: openNewShell,
+})
+
 /** The actions that need no open terminal, for the palette. */
 export const terminalActions = (t: Text): readonly Action[] => [
-  { id: "more-shells", icon: Plus, name: t("terminal>more"), run: openNewShell },
+  newShellAction(t),
   commandsAction(t),
   ...offeredPreferences.map(({ key, text, testId }) => {
     const isOn = settings.getState()[key]
@@ -80,7 +87,7 @@ export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
     : []
   return (
     <Menu {...props} className="w-80 max-w-[calc(100vw-16px)]">
-      <MenuItems actions={[...find, commandsAction(t)]} />
+      <MenuItems actions={[newShellAction(t), ...find, commandsAction(t)]} />
       {screen && (
         <Submenu id="terminal-objects" icon={Link2} name={t("terminal>objects")}>
           <Objects screen={screen} />

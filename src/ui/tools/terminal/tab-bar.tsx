@@ -72,19 +72,19 @@ export function TabBar({
         {listed.map((each) => (
           <Tabs.Content key={each.id} value={each.id} forceMount hidden tabIndex={-1} />
         ))}
-        <IconButton
-          icon={Plus}
-          label={t("terminal>more")}
-          disabled={all.length > shellsMax}
-
-          onClick={() => openShell(terminalTabs.getState().home)}
-          data-testid="more-shells"
-        />
+        {!isLoneLaptop && (
+          <IconButton
+            icon={Plus}
+            label={t("terminal>more")}
+            disabled={all.length > shellsMax}
+            onClick={() => openShell(terminalTabs.getState().home)}
+            data-testid="add-shell"
+          />
+        )}
         {isClosable(tab, all) && (
           <IconButton
             icon={X}
             label={t("terminal>closeShell")}
-
             onClick={() => closeShell(tab.id)}
             data-testid="close-shell"
           />
