@@ -51,7 +51,7 @@ export const systemMap = {
     starting: "{{name}} has no ready Pod yet",
     podsFail: "{{name}} has no working Pod",
     somePodsFail: "{{name}} has a fault in {{count}} of its {{all}} Pods",
-    serviceBroken: "Service {{service}} does not reach the Pods of {{name}}",
+    serviceBroken: "Service {{service}} does not match its Pods",
     noService: "{{caller}} calls {{host}}, but {{callee}} has no Service of that name",
     noWorkload: "Service {{name}} selects no Pods: its workload is missing, or its selector is wrong",
     wrongName: "{{caller}} calls {{host}}, but the Service is {{meant}}",
@@ -118,6 +118,13 @@ export const systemMap = {
     unused: "Unused",
     outside: "Outside the cluster",
     seen: "Seen on the network",
+  },
+  kindHint: {
+    needed: "The caller answers with an error when this call fails.",
+    optional: "The caller works without it.",
+    start: "The caller cannot start without it.",
+    unused: "The caller has the address, but never calls it.",
+    outside: "It leaves the cluster, and is assumed to work.",
   },
   add: {
     open: "Add a call",

@@ -5,6 +5,7 @@ import type { Labels } from "../../core/api/selectors.ts"
 import { nameOf, textAt } from "../../core/base/json-path.ts"
 import type { JsonObject } from "../../core/base/json.ts"
 import { nearest } from "../../core/base/spelling.ts"
+import { isChangedByCommand } from "./changed-by-command.ts"
 import { words, type Words } from "./phrases.ts"
 
 export interface Evidence {
@@ -44,6 +45,8 @@ export interface Field {
   readonly applied?: string | undefined
   /** Set if the object was refused, so that only a manifest can have the field. */
   readonly isUnstored?: true
+  /** Set if a command has changed it, so that a manifest does not have its value. */
+  readonly isChangedByCommand?: true
   /** Its line, if the text that has it is known. */
   readonly line?: number | undefined
 }
@@ -106,6 +109,7 @@ export const fieldOf = (object: JsonObject, path: string): Field => ({
     object["kind"] === "Secret"
       ? undefined
       : textAt(object, "metadata", "annotations", lastAppliedAnnotation) || undefined,
+  ...(isChangedByCommand(object, path) && { isChangedByCommand: true }),
 })
 
 export const kubectl = (words: string, namespace = ""): string =>

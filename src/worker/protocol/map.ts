@@ -38,11 +38,13 @@ export interface CallsVariable {
   readonly value: string
 }
 
-/** An exposed Service, an Ingress or a Gateway. */
+/** A Service, an Ingress or a Gateway at which requests enter the system. */
 export interface MapEntrance {
   readonly key: string
-  /** "LoadBalancer", "NodePort", "Ingress" or "Gateway". */
+  /** Such as "LoadBalancer", "NodePort", "Ingress" or "Gateway". */
   readonly type: string
+  /** False for a Service that only visitors inside the cluster can use. */
+  readonly isExposed: boolean
   /** Where visitors would send their requests, such as "node:31000". */
   readonly target: string | undefined
 }
@@ -63,7 +65,7 @@ export interface MapCall {
   readonly source?: CallSource | undefined
   /** Set if its address comes with a whole ConfigMap or Secret that several workloads get. */
   readonly isDoubtful?: true | undefined
-  /** "passes": it is answered with an error that has its cause further on. */
+  /** "passes": its cause is at neither end, but further on or at CoreDNS. */
   readonly failure?: "stops" | "blocked" | "passes" | undefined
   /** The NetworkPolicies that block it. */
   readonly policies?: string | undefined

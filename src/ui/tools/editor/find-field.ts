@@ -54,8 +54,9 @@ function sources(): readonly Source[] {
   ]
 }
 
-/** Undefined if no text that Orrery knows has the object. */
+/** Undefined if no text that Orrery knows has the object, or the field's present value. */
 export async function findField(field: Field): Promise<FieldPlace | undefined> {
+  if (field.isChangedByCommand) return undefined
   const candidates = sources().filter(({ text }) => text.includes(field.kind) && text.includes(field.name))
   if (candidates.length === 0) return undefined
   const { fieldOfObject } = await import("./field-locator.ts")

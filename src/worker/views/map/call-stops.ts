@@ -75,6 +75,18 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
   return stop({ ...onCaller, say: "unreachable", sentences, field: evidence?.field })
 }
 
+/** Where the call stops for the caller's Pods on other nodes, whose rules or network may differ. */
+export function stopOnOtherNode(call: FoundCall, system: System): CallStop | undefined {
+  const pods = system.workloads.find(({ key }) => key === call.from)?.pods.filter(isServing) ?? []
+  const byNode = new Map(pods.map((pod) => [pod.spec.nodeName, pod]))
+  byNode.delete(call.client?.spec.nodeName)
+  for (const client of byNode.values()) {
+    const stop = stopOf({ ...call, client }, system)
+    if (stop) return stop
+  }
+  return undefined
+}
+
 /** The NetworkPolicies that would drop every request from outside the cluster to a workload, if any. */
 export function faultOfEntrance(key: string, { workloads, ctx }: System): CardFault | undefined {
   const { pods = [], services = [] } = workloads.find((workload) => workload.key === key) ?? {}

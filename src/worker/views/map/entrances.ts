@@ -1,9 +1,9 @@
-// The ways into a system from outside, and how simulated visitors would take each.
+// The ways into a system, and how simulated visitors would take each.
 import { listAt, textAt } from "../../../core/base/json-path.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { rulesOf } from "../../../teaching/path/service/routes.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
-import type { MapEntrance } from "../../protocol/map.ts"
+import type { MapCall, MapEntrance, MapWorkload } from "../../protocol/map.ts"
 import { isExposed, serviceKeyOf, type Service } from "../calls/workloads.ts"
 import type { System } from "./system.ts"
 
@@ -22,28 +22,57 @@ function targetOf(service: Service): string | undefined {
   return nodePort && spec?.type === "NodePort" ? `node:${nodePort}` : `${metadata.name}.${metadata.namespace}:${port}`
 }
 
-/** Visitors send no host name. If a route needs one, or has no controller, they go straight to its first Service. */
-function targetOfRoute({ key }: GraphObject, { index, graph }: System): string | undefined {
+function throughService(service: Service): MapEntrance {
+  const type = service.spec?.type ?? "ClusterIP"
+  return {
+    key: serviceKeyOf(service.metadata),
+    type: type === "ClusterIP" && isExposed(service) ? "externalIPs" : type,
+    isExposed: isExposed(service),
+    target: targetOf(service),
+  }
+}
+
+/** Visitors send no host name. If a route needs one, or has no controller, they are offered at its first Service. */
+function throughRoute({ key, kind }: GraphObject, { index, graph }: System): readonly MapEntrance[] {
   const object = index.all.get(key) as JsonObject | undefined
-  const [published] = listAt(object, "status", "loadBalancer", "ingress")
+  const address = textAt(listAt(object, "status", "loadBalancer", "ingress")[0], "ip")
   const takesAnyHost = listAt(object, "spec", "rules").some((rule) => textAt(rule, "host") === "")
-  if (takesAnyHost && textAt(published, "ip")) return `${textAt(published, "ip")}:80`
+  const route = { key, type: kind, isExposed: true }
+  if (takesAnyHost && address) return [{ ...route, target: `${address}:80` }]
   const attached = graph.edges.filter(({ from, type }) => from === key && type === "routes").map(({ to }) => to)
   const [service] = [key, ...attached]
     .filter((each) => !each.startsWith("services/") && index.all.has(each))
-    .flatMap((route) => rulesOf(index.all.get(route) as JsonObject))
+    .flatMap((each) => rulesOf(index.all.get(each) as JsonObject))
     .flatMap((rule): Service | [] => index.all.get(serviceKeyOf(rule.service)) ?? [])
-  return service && targetOf(service)
+  return [{ ...route, target: undefined }, ...(service && !isExposed(service) ? [throughService(service)] : [])]
 }
 
-export function entrancesOf(system: System): readonly MapEntrance[] {
+/** The Service from which calls lead to the most workloads, if any has calls. */
+function frontOf(system: System, workloads: readonly MapWorkload[], calls: readonly MapCall[]): Service | undefined {
+  const reachOf = (start: string): number => {
+    const reached = new Set([start])
+    for (const key of reached)
+      for (const { from, to, kind } of calls)
+        if (from === key && to && kind === "needed") reached.add(system.cardOf(to))
+    return reached.size - 1
+  }
+  const [front] = workloads
+    .flatMap(({ key, service, isStore }) => (service && !isStore ? { service, reach: reachOf(key) } : []))
+    .toSorted((a, b) => b.reach - a.reach)
+  return front?.reach ? system.index.all.get(serviceKeyOf(front.service)) : undefined
+}
+
+/** A system that exposes nothing is entered at its front, from inside the cluster. */
+export function entrancesOf(
+  system: System,
+  workloads: readonly MapWorkload[],
+  calls: readonly MapCall[],
+): readonly MapEntrance[] {
   const routes = [...system.drawn.values()].filter(({ kind }) => kind === "Ingress" || kind === "Gateway")
-  return [
-    ...routes.map((route) => ({ key: route.key, type: route.kind, target: targetOfRoute(route, system) })),
-    ...system.services.filter(isExposed).map((service) => ({
-      key: serviceKeyOf(service.metadata),
-      type: service.spec?.type === "ClusterIP" ? "externalIPs" : (service.spec?.type ?? ""),
-      target: targetOf(service),
-    })),
+  const entrances = [
+    ...routes.flatMap((route) => throughRoute(route, system)),
+    ...system.services.filter(isExposed).map(throughService),
   ]
+  const front = entrances.some(({ target }) => target) ? undefined : frontOf(system, workloads, calls)
+  return front ? [...entrances, throughService(front)] : entrances
 }

@@ -7,7 +7,7 @@ import { baseName } from "../../../core/base/base-name.ts"
 import { isServing } from "../../../teaching/diagnosis/facts/pods.ts"
 import { arrowId, type MapCall, type SystemMap, type CardFault } from "../../protocol/map.ts"
 import type { Failing } from "./call-meter.ts"
-import { stopOf, faultOfEntrance, type CallStop } from "./call-stops.ts"
+import { stopOf, stopOnOtherNode, faultOfEntrance, type CallStop } from "./call-stops.ts"
 import type { FoundCall } from "./manifest-calls.ts"
 import { hasNoEndpoints, faultOfCallee, faultOfWorkload, faultsOfOthers } from "./own-faults.ts"
 import type { System } from "./system.ts"
@@ -41,7 +41,7 @@ function linksOf(calls: readonly FoundCall[], system: System, { failing, withGat
     const callee = system.cardOf(to)
     const seen = seenFailing.get(arrowId(from, callee))
     const plainStop = hasNoEndpoints(to, system) && seen ? { fault: undefined, isWaiting: false } : undefined
-    const stop = withGates ? stopOf(call, system) : plainStop
+    const stop = withGates ? (stopOf(call, system) ?? (seen && stopOnOtherNode(call, system))) : plainStop
     // While a system starts, nothing counts as failing until a request does.
     return { call, callee, stop: stop?.isWaiting && !seen ? undefined : stop, seen }
   })
@@ -143,8 +143,11 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
   const isLast = (key: string): boolean => needed.some(({ call, callee }) => call.from === key && !passesOn(callee))
   const rank = ({ key, role }: CardFault): number =>
     role === "affected" ? 5 - Number(isLast(key)) : (reached.has(key) ? 0 : 2) + Number(role === "suspect")
-  const failureOf = ({ stop, callee, seen }: Link): MapCall["failure"] =>
-    stop?.policies ? "blocked" : (stop ?? (seen && !passesOn(callee))) ? "stops" : "passes"
+  const failureOf = ({ stop, callee, seen }: Link): MapCall["failure"] => {
+    if (stop?.policies) return "blocked"
+    if (stop) return stop.fault?.say === "dnsDown" ? "passes" : "stops"
+    return seen && !passesOn(callee) ? "stops" : "passes"
+  }
   return {
     faults: [...faults.values()]
       .map((fault): CardFault => (reached.has(fault.key) ? { ...fault, reachesVisitors: true } : fault))

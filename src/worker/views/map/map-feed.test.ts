@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs"
 import { beforeAll, describe, expect, test } from "vitest"
 import { baseName } from "../../../core/base/base-name.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
@@ -161,17 +162,7 @@ const cases: readonly Case[] = [
     repair: [`${scale("coredns", 2)} -n kube-system`],
     cause: "kube-dns dnsDown",
     affected: ["bookings", "films", "mailer", "seats", "suggestions", "web"],
-    ends: [
-      "bookings > seats stops",
-      "bookings > queue stops",
-      "films > cache stops",
-      "mailer > queue stops",
-      "seats > seats-db stops",
-      "suggestions > films stops",
-      "web > films stops",
-      "web > bookings stops",
-      "web > suggestions stops",
-    ],
+    ends: [],
   },
 ]
 
@@ -196,7 +187,24 @@ describe("a healthy system @slow", () => {
       "queue",
       "seats-db",
     ])
-    expect(entrances).toEqual([{ key: "services/default/web", type: "LoadBalancer", target: entrance }])
+    expect(entrances).toEqual([
+      { key: "services/default/web", type: "LoadBalancer", isExposed: true, target: entrance },
+    ])
+  })
+
+  const inside = { key: "services/default/web", type: "ClusterIP", isExposed: false, target: "web.default:80" }
+  const unexpose = patch("service web", "/spec/type", "ClusterIP")
+
+  test("is entered at its front if nothing is exposed", () => {
+    expect(after([unexpose], {}, 5).look().system.entrances).toEqual([inside])
+  })
+
+  test("is entered behind an Ingress that visitors cannot use", () => {
+    const ingress = "kubectl create ingress films --rule=films.example.com/*=films:80"
+    expect(after([unexpose, ingress], {}, 5).look().system.entrances).toEqual([
+      { key: "ingresses/default/films", type: "Ingress", isExposed: true, target: undefined },
+      { ...inside, key: "services/default/films", target: "films.default:80" },
+    ])
   })
 
   test("has no fault in any frame, also during a rollout", () => {
@@ -303,6 +311,16 @@ describe("a fault @slow", () => {
     )
     const { faults } = after([...steps, "kubectl set env deployment/films VOTES_URL=http://votes"]).look().system
     expect(faults[0]).toMatchObject({ say: "wrongName", about: { caller: "films", meant: "ballots" } })
+  })
+
+  test("that a command has made has no line in a manifest, until a manifest is applied over it", () => {
+    const watcher = after(misspelt.steps)
+    const changedFields = (): readonly string[] =>
+      watcher.look().system.calls.flatMap(({ source }) => (source?.field.isChangedByCommand ? source.field.path : []))
+    expect(changedFields()).toEqual([expect.stringContaining("SEATS_URL")])
+    watcher.cluster.command("kubectl apply -f -", { stdin: readFileSync("lessons/examples/cinema.yaml", "utf8") })
+    watcher.cluster.run(seconds(20))
+    expect(changedFields()).toEqual([])
   })
 
   test("in the visitors' own address blames no card", () => {

@@ -71,7 +71,7 @@ export class MapFeed {
       // The variables that can be edited have addresses in them.
       workloads: withoutGates ? workloads.map((workload) => ({ ...workload, editable: [] })) : workloads,
       backends: system.backends,
-      entrances: entrancesOf(system),
+      entrances: entrancesOf(system, workloads, this.#calls),
       calls: [...new Map(this.#calls.flatMap(shown).map((call) => [call.id, call])).values()],
       ...health,
       faults: health.faults.map((fault) => (withoutGates ? { ...fault, field: undefined } : fault)),

@@ -1,4 +1,5 @@
 // What the graph's cards say is wrong with a workload, a Service or a route, even without a caller.
+import { fieldOf } from "../../../teaching/diagnosis/evidence.ts"
 import { dnsService } from "../../../teaching/diagnosis/facts/pods.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import type { CardFault } from "../../protocol/map.ts"
@@ -42,8 +43,9 @@ export function faultOfWorkload(key: string, system: System): CardFault | undefi
     ({ look, problem }) => look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints",
   )
   if (!service || !isServing) return undefined
-  const { name, namespace, problem: detail } = service
-  const field = { kind: "Service", name, namespace, path: "spec" }
+  const { name, problem: detail } = service
+  const stored = system.ctx.object(service.key)
+  const field = stored && fieldOf(stored, "spec")
   return { key, role: "cause", say: "serviceBroken", about: { ...about, service: name }, detail, field }
 }
 

@@ -1,5 +1,5 @@
 import { X } from "lucide-react"
-import { useEffect, useRef, useState, type ReactNode } from "react"
+import { useEffect, useRef, type ReactNode } from "react"
 import { baseName } from "../../../../core/base/base-name.ts"
 import {
   arrowId,
@@ -16,6 +16,7 @@ import { chooseCall } from "../../../view-state/opened-cards.ts"
 import { IconButton } from "../../../widgets/icon-button.tsx"
 import { useScene } from "../scene.ts"
 import { changeCall, variableOf } from "./edit-calls.ts"
+import { KindMenu } from "./kind-menu.tsx"
 import { calleeName } from "./speech.ts"
 import { mapText } from "./text.ts"
 
@@ -41,8 +42,6 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
   const isMeasured = useCan("seeCauses") && kind !== "outside" && kind !== "unused"
   const names = { from: baseName(from), to: calleeName(call, system) }
   const isEditable = canEdit && variableOf(call, system) !== undefined
-  // The list shows the choice at once, so that arrow keys can go on from it.
-  const [wanted, setWanted] = useState<{ readonly of: MapCall; readonly kind: string }>()
   const group = useRef<HTMLFieldSetElement>(null)
   // The card's menu, from which a keyboard chooses the call, first gives the focus back to the card.
   useEffect(() => void requestAnimationFrame(() => group.current?.focus()), [id])
@@ -60,7 +59,8 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
       aria-label={mapText("call>title", names)}
       className="relative flex min-w-0 flex-wrap items-center justify-center gap-x-3 pr-8 outline-none"
       data-testid="chosen-call"
-      onKeyDown={({ key }) => key === "Escape" && close()}
+      // The Escape that closes the menu of kinds is already handled.
+      onKeyDown={({ key, defaultPrevented }) => key === "Escape" && !defaultPrevented && close()}
     >
       <span className="font-semibold" translate="no">
         {names.from} → {names.to}
@@ -74,25 +74,7 @@ export function ChosenCall({ call, system, canEdit }: Props): ReactNode {
       {policies && <span className="font-medium text-problem">{mapText("call>blockedBy", { policies })}</span>}
       {isMeasured && <span data-testid="call-rate">{rateText(rate)}</span>}
       {isEditable ? (
-        <select
-          aria-label={mapText("call>kind")}
-          className="map-select"
-          value={wanted?.of.id === id && wanted.of.kind === kind ? wanted.kind : kind}
-          onChange={({ currentTarget: { value } }) => {
-            setWanted({ of: call, kind: value })
-            void changeCall(
-              call,
-              system,
-              callKinds.find((each) => each === value),
-            )
-          }}
-        >
-          {kinds.map((each) => (
-            <option key={each} value={each}>
-              {mapText(`kind>${each}`)}
-            </option>
-          ))}
-        </select>
+        <KindMenu kind={kind} kinds={kinds} onChange={(chosen) => void changeCall(call, system, chosen)} />
       ) : (
         <span className="text-muted" title={canEdit ? mapText("call>fixed") : undefined}>
           {mapText(`kind>${kind}`)}

@@ -40,8 +40,10 @@ export function entranceNodes(facts: MapFacts, map: Nodes): readonly EntranceNod
     cardAt(key),
     ...graph.edges.filter(({ from, type }) => from === key && type === "routes").flatMap(({ to }) => cardsBehind(to)),
   ]
+  const hasVisitors = sources.some(({ source }) => source?.type === "users")
   const offers = (offersVisitors ? system.entrances : []).flatMap((offer): EntranceNode | [] => {
-    const { key, target } = offer
+    const { key, target, isExposed } = offer
+    if (!isExposed && hasVisitors) return []
     const cards = cardsBehind(key)
     if (target === undefined || cardAt(key) === "" || cards.some((card) => entered.has(card))) return []
     for (const card of cards) entered.add(card)

@@ -110,9 +110,15 @@ describe("a generated system @medium", () => {
   test("has no overlap, and no line through a card or a text", async () => {
     const system = anySystem(sometimes(fc.boolean(), 3))
     await fc.assert(
-      fc.property(system, anyHealth, anyPane, (shape: SystemShape, health: HealthShape, pane: Size) => {
-        expect(allFaultsOf(layoutOf(mapFactsOf(shape, health), pane))).toEqual([])
-      }),
+      fc.property(
+        system,
+        anyHealth,
+        fc.boolean(),
+        anyPane,
+        (shape: SystemShape, health: HealthShape, isDnsDown: boolean, pane: Size) => {
+          expect(allFaultsOf(layoutOf(mapFactsOf(shape, { ...health, isDnsDown }), pane))).toEqual([])
+        },
+      ),
       { numRuns },
     )
   })
@@ -172,5 +178,12 @@ describe.skipIf(!systems)("a published system (needs the shared manifests) @slow
       .soft(broken.system.faults.filter(({ role }) => role !== "affected"))
       .toMatchObject([{ key: stopped.replace("/", `s/${namespace}/`), say: "scaledToZero" }])
     expect([placesOf(after), allFaultsOf(after)]).toEqual([placesOf(before), []])
+
+    expect(watcher.cluster.enter("kubectl scale deployment coredns -n kube-system --replicas=0")).toBe("")
+    const withoutDns = layoutOf(factsIn(watcher.after(8)), pane, after)
+    const [dns, others] = [true, false].map((is) =>
+      placesOf(withoutDns).filter((each) => each.includes("kube-dns") === is),
+    )
+    expect([dns?.length, others, allFaultsOf(withoutDns)]).toEqual([1, placesOf(before), []])
   })
 })

@@ -6,6 +6,7 @@ import { present, type Card } from "../layout/content.ts"
 import { level, type Scale } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { withAside } from "./aside.ts"
 import { entranceBlock } from "./entrance-card.ts"
 import type { MapModel } from "./model.ts"
 import { areaTitle, blockOf } from "./node-blocks.ts"
@@ -37,11 +38,12 @@ export function mapSubject(model: MapModel): Subject {
   }
 }
 
+const narrowest = { closed: 108, card: 124 }
 const widthChoices: readonly Omit<Widths, "open">[] = [
   { closed: 140, card: 260 },
   { closed: 126, card: 205 },
   { closed: 114, card: 155 },
-  { closed: 108, card: 124 },
+  narrowest,
 ]
 /** A narrower pane is as likely to suit a map from the top. */
 const landscapeWidthMin = 700
@@ -72,13 +74,14 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   const isLookingInside = !model.isDetailed && model.insides.size > 0 && pane.width >= landscapeWidthMin
   const titleOf = (area: string): Card | undefined => (area === "" ? undefined : areaTitle(sheet, model, area))
   const gaps = [density.level < level.dense ? 44 : 34, 84] as const
+  const entrances = model.entrances.map((node) => [node.id, entranceBlock(sheet, node)] as const)
   const blockAt = (choice: Omit<Widths, "open">): Block => {
     const widths = {
       ...choice,
       open: isLookingInside && !model.facts.openPod ? Math.max(openWidthMin, room.width / 2) : room.width,
     }
     const blocks = new Map([
-      ...model.entrances.map((node) => [node.id, entranceBlock(sheet, node)] as const),
+      ...entrances,
       ...model.nodes.map(
         (node) => [node.id, blockOf(sheet, model, node, widths, isLookingInside ? "wrapped" : effort)] as const,
       ),
@@ -96,5 +99,8 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   const size = { width: whole.width + 2 * margin, height: whole.height + 2 * margin }
   // Finding the order is the costly part. An attempt that does not fit is dropped, unless it is the last.
   if (!fits(block, room) && density.level < level.packed) return { ...size, wires: [] }
-  return { ...size, wires: whole.place({ ...whole, x: margin, y: margin }, undefined) }
+  const drawing = { ...size, wires: whole.place({ ...whole, x: margin, y: margin }, undefined) }
+  const widths = { ...narrowest, open: room.width }
+  const asides = model.asides.map((node) => blockOf(sheet, model, node, widths, effort))
+  return asides.reduce((before, aside) => withAside(sheet, before, aside), drawing)
 }

@@ -18,9 +18,11 @@ import { itineraryOn } from "./itinerary.ts"
 import { mapSubject } from "./layout.ts"
 import { MapBar } from "./map-bar.tsx"
 import { modelOf, type MapModel } from "./model.ts"
+import { isAboutInside } from "./units.ts"
+import { LayoutReport, useFolding, type Folding } from "./use-folding.ts"
 
 /** Undefined until the engine has sent the calls. */
-function useModel(): MapModel | undefined {
+function useModel(isFolded: boolean): MapModel | undefined {
   const graph = useGraph()
   const appearances = useAppearances(graph)
   const [visits, display, named] = [useVisits(), useDisplay(), useNamedKeys()]
@@ -32,25 +34,47 @@ function useModel(): MapModel | undefined {
   const offersVisitors = useCan("changeTraffic") && isSandbox
   return useMemo(() => {
     const system = hasOnlyListed ? systemOfGraph(graph) : sent
-    return (
-      system &&
-      modelOf({ graph, appearances, visits, system, display, named, toggled, openPod, chosenCall, offersVisitors })
-    )
-  }, [graph, appearances, visits, hasOnlyListed, sent, display, named, toggled, openPod, chosenCall, offersVisitors])
+    const choices = { toggled, isFolded, openPod, chosenCall, offersVisitors }
+    return system && modelOf({ graph, appearances, visits, system, display, named, ...choices })
+  }, [
+    graph,
+    appearances,
+    visits,
+    hasOnlyListed,
+    sent,
+    display,
+    named,
+    toggled,
+    isFolded,
+    openPod,
+    chosenCall,
+    offersVisitors,
+  ])
 }
 
 /** What depends on what, and where it breaks. */
 export function MapView(): ReactNode {
   const t = useText()
-  const model = useModel()
+  const workloadCount = useGraph().objects.filter(({ key, workload }) => key === workload).length
+  const { isFolded, onLayout } = useFolding(workloadCount)
+  const model = useModel(isFolded)
   if (!model) return null
-  return model.graph.nodes.length === 0 ? <Empty text={t("views>application>empty")} /> : <SystemMap model={model} />
+  return model.graph.nodes.length === 0 ? (
+    <Empty text={t("views>application>empty")} />
+  ) : (
+    <SystemMap model={model} onLayout={onLayout} />
+  )
 }
 
-function SystemMap({ model }: { readonly model: MapModel }): ReactNode {
+interface Props extends Pick<Folding, "onLayout"> {
+  readonly model: MapModel
+}
+
+function SystemMap({ model, onLayout }: Props): ReactNode {
   const { facts, entrances, nodeOf, units } = model
   const subject = useMemo(() => mapSubject(model), [model])
   const isOtherBranch = use(OtherBranchContext)
+  const isLesson = useScreen(({ type }) => type === "lesson")
   const canEdit =
     useCanEditCalls() && !isOtherBranch && facts.system.workloads.some(({ editable }) => editable.length > 0)
   const [refusal, setRefusal] = useState<string>()
@@ -74,13 +98,20 @@ function SystemMap({ model }: { readonly model: MapModel }): ReactNode {
       },
     }),
   }
-  // Open cards say their faults themselves, and need the room.
-  const hasBar = !model.isDetailed || (canEdit && units.length > 1) || facts.chosenCall !== undefined
+  // In a lesson, open cards say their faults themselves, and need the room.
+  const hasBar = !model.isDetailed || (!isLesson && units.length > 1) || facts.chosenCall !== undefined
+  const canFold =
+    model.isDetailed && units.length > 1 && !isAboutInside(facts) && facts.toggled.size === 0 && !facts.openPod
   return (
     <div className="relative flex size-full flex-col">
       <div className="min-h-0 flex-1">
         <Canvas subject={subject} gestures={gestures}>
-          {(_, layout) => <JourneyLayer layout={layout} asDrawn={(itinerary) => itineraryOn(model, itinerary)} />}
+          {(_, layout) => (
+            <>
+              <JourneyLayer layout={layout} asDrawn={(itinerary) => itineraryOn(model, itinerary)} />
+              <LayoutReport report={() => onLayout(layout, canFold)} />
+            </>
+          )}
         </Canvas>
       </div>
       {hasBar && (

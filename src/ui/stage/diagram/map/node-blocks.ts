@@ -83,7 +83,7 @@ function briefOfObject(
   return {
     card: { id: key, description, selects: missing && workload, object: { name, workload: key, look } },
     name: withoutPrefix(name, prefix),
-    icons: present<IconName>(facts.system.entrances.some((each) => each.key === key) && "internet"),
+    icons: present<IconName>(facts.system.entrances.some((each) => each.key === key && each.isExposed) && "internet"),
     words: missing ? [mapText("state>missing")] : fault ? faultWords(fault) : [kind],
     role: roleOf(facts, fault),
     isDashed: missing === true,

@@ -18,7 +18,9 @@ export function spokenOf(key: string, system: SystemMap): string {
   const { calls, backends, entrances, faults } = system
   const list = (names: readonly string[]): string => [...new Set(names)].join(", ")
   const fault = faults.find((each) => each.key === key)
-  const exposure = entrances.find((each) => each.key !== key && cardOfStop(each.key, backends) === key)
+  const exposure = entrances.find(
+    (each) => each.isExposed && each.key !== key && cardOfStop(each.key, backends) === key,
+  )
   const callers = calls.filter(({ to = "", kind }) => cardOfStop(to, backends) === key && kind !== "unused")
   const own = calls.filter(({ from }) => from === key)
   return sentences(

@@ -47,14 +47,20 @@ export function unitsOf({ graph: { objects }, system }: MapFacts): readonly Unit
     })
 }
 
-/** Whether the map is about what its cards hold, more than about the calls between them. */
-export function startsOpen({ display }: MapFacts, units: readonly Unit[]): boolean {
-  const isAboutInside =
-    display.facts.length > 0 ||
-    (["replicasets", "config", "storage", "rbac"] as const).some((part) => isSubject(display, part))
+/** Whether a lesson shows the map for what its cards hold, more than for the calls between them. */
+export function isAboutInside({ display }: MapFacts): boolean {
+  const insideParts = ["replicasets", "config", "storage", "rbac"] as const
   // Without visitors, a route is shown for the Services that it names.
   const isAboutRoutes = isSubject(display, "routes") && !display.parts.includes("users")
-  return units.length <= (isAboutInside || isAboutRoutes ? openMax.asSubject : openMax.usually)
+  return display.facts.length > 0 || insideParts.some((part) => isSubject(display, part)) || isAboutRoutes
+}
+
+export function startsOpen(facts: MapFacts, units: readonly Unit[]): boolean {
+  if (isAboutInside(facts)) return units.length <= openMax.asSubject
+  // A Service that is called keeps the card of its deleted workload, so that the other cards stay as they are.
+  const { calls, backends } = facts.system
+  const emptied = new Set(calls.flatMap(({ to = "" }) => (backends[to]?.length === 0 ? to : [])))
+  return !facts.isFolded && units.length + emptied.size <= openMax.usually
 }
 
 /** A plural, such as "services", names all of that kind. */
