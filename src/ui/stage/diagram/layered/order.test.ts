@@ -27,6 +27,6 @@ test("keeps each area together, and moves the cards of another to avoid a crossi
 })
 
 test("moves only lanes if the nodes keep their order", () => {
-  expect(orderOf("a b m n x", "a>m a>x b>n n>x", true)).toEqual(["ab", "m|n", "x"])
+  expect(orderOf("a b c m n x", "a>m b>m b>x c>n n>x", true)).toEqual(["abc", "m|n", "x"])
   expect(orderOf("a b x y", "a>y b>x", true)).toEqual(["ab", "xy"])
 })
