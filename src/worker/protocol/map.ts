@@ -65,7 +65,7 @@ export interface MapCall {
   readonly source?: CallSource | undefined
   /** Set if its address comes with a whole ConfigMap or Secret that several workloads get. */
   readonly isDoubtful?: true | undefined
-  /** "passes": its cause is at neither end, but further on or at CoreDNS. */
+  /** "passes": its cause is further on, or in the lookup of its name. */
   readonly failure?: "stops" | "blocked" | "passes" | undefined
   /** The NetworkPolicies that block it. */
   readonly policies?: string | undefined
@@ -91,11 +91,17 @@ export type FaultName =
   | "noPods"
   | "starting"
   | "podsFail"
+  | "lacksPods"
+  | "nodeLost"
   | "somePodsFail"
   | "serviceBroken"
+  | "selectsOthers"
   | "noService"
   | "noWorkload"
+  | "deleted"
   | "wrongName"
+  | "changedName"
+  | "ownPod"
   | "unknownName"
   | "wrongPort"
   | "portClosed"

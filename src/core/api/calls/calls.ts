@@ -96,8 +96,8 @@ function assumedCall(placed: Placed, context: Context): Call | [] {
     ? leadsInside(service, directory)
     : !address.isWord && resemblesCluster(address, caller.namespace, directory)
   if (isInside) return callOf(placed, kindInside(placed, context))
-  if (!service && hasReplacedInsideAddress(address, context))
-    return { ...callOf(placed, kindInside(placed, context)), isChanged: true }
+  const replaces = service ? undefined : replacedService(address, context)
+  if (replaces) return { ...callOf(placed, kindInside(placed, context)), replaces }
   if (address.isWord && !service) return []
   return callOf(placed, isLoopback(address.host) ? "unused" : "outside")
 }
@@ -111,8 +111,8 @@ function leadsInside({ selector, externalName, namespace, name }: KnownService, 
   )
 }
 
-/** Whether an earlier version of the container had a Service in this setting, before any version had this host. */
-function hasReplacedInsideAddress(address: Address, { caller, directory, ownServices }: Context): boolean {
+/** The Service that an earlier version of the container had in this setting, before any version had this host. */
+function replacedService(address: Address, { caller, directory, ownServices }: Context): ServiceName | undefined {
   const { namespace, workload, container, addresses } = caller
   const setting = settingOf(address)
   const versions = directory.flatMap((entry) =>
@@ -122,11 +122,12 @@ function hasReplacedInsideAddress(address: Address, { caller, directory, ownServ
   )
   const first = versions.findIndex((hosts) => hosts.includes(address.host))
   const earlier = (first < 0 ? versions : versions.slice(0, first)).flat()
-  return earlier.some((host) => {
+  const replaced = earlier.findLast((host) => {
     const service = knownService(directory, serviceNamedBy(host, namespace, directory))
     const isStillGiven = addresses.some((each) => each.host === host && settingOf(each) === setting)
     return service?.selector !== undefined && !ownServices.includes(service) && !isStillGiven
   })
+  return replaced === undefined ? undefined : serviceNamedBy(replaced, namespace, directory)
 }
 
 function isTelemetry({ address, named, port, protocol }: Placed, { workload }: Caller): boolean {

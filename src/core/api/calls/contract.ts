@@ -93,6 +93,6 @@ export interface Call {
   readonly address: Address
   /** The entry of ORRERY_CALLS that gives its kind, if any, without that kind. */
   readonly statedAs?: string
-  /** Set if it counts as a call in the cluster only because its setting had such an address before. */
-  readonly isChanged?: true
+  /** The Service that its setting had before, if only that makes it count as a call in the cluster. */
+  readonly replaces?: ServiceName
 }

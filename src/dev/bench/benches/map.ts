@@ -1,5 +1,7 @@
 import { join } from "node:path"
 import { pathToFileURL } from "node:url"
+import { EngineDriver } from "../../../../e2e/support/engine-driver.ts"
+import type { JsonObject } from "../../../core/base/json.ts"
 import { seconds } from "../../../core/base/time.ts"
 import { boot } from "../../../world/cluster/headless-cluster.ts"
 import { defaultTopology } from "../../../world/cluster/topology.ts"
@@ -10,6 +12,7 @@ import { thisCheckout } from "../built-site.ts"
 import { median } from "../clusters.ts"
 import type * as MapLayout from "../map-layout.ts"
 import { callsOf, isStore, workloadNames } from "../map-system.ts"
+import { traceTasks, withPage } from "./page.ts"
 
 const rounds = 21
 
@@ -46,16 +49,21 @@ async function measureLayout(width: number, height: number): Promise<Measurement
   return { value: median(later), beside: { first, "slowest later": Math.max(...later), unchanged } }
 }
 
-function measureWorker(): Measurement {
+const calls = callsOf(1)
+
+function objectsOfSystem(): readonly JsonObject[] {
   const portOf = (position: number): number => (isStore(position) ? 6379 : 8080)
-  const calls = callsOf(1)
   const workloads = workloadNames.map((name, position) => {
     const callees = calls.filter(({ from }) => from === position).map(({ to }) => `${workloadNames[to]}:${portOf(to)}`)
     const env = Object.fromEntries(callees.map((address, i) => [`CALLEE_${i}_ADDR`, address]))
     return { name, port: portOf(position), env, ...(isStore(position) && { image: "redis:8" }) }
   })
+  return workloads.flatMap(objectsOfWorkload)
+}
+
+function measureWorker(): Measurement {
   const cluster = boot(defaultTopology)
-  applyObjects(cluster, workloads.flatMap(objectsOfWorkload))
+  applyObjects(cluster, objectsOfSystem())
   cluster.run(seconds(120))
   const watcher = new MapWatcher(cluster)
   watcher.sendVisitors("frontend:8080", 2)
@@ -66,6 +74,22 @@ function measureWorker(): Measurement {
   })
   return { value: median(later), beside: { first, "slowest later": Math.max(...later) } }
 }
+
+/** Five seconds of a healthy system, and then a store is scaled to 0. */
+const measurePage = (): Promise<Measurement> =>
+  withPage(async (page, browser, url) => {
+    const cluster = await EngineDriver.open(page, url)
+    await cluster.apply(JSON.stringify({ apiVersion: "v1", kind: "List", items: objectsOfSystem() }), 60)
+    await cluster.sendTraffic("frontend:8080", 5)
+    await page.getByTestId("map-bar").waitFor()
+    await cluster.send({ type: "pace", playing: true, speed: 1 })
+    return traceTasks(page, browser, url, async () => {
+      const line = "kubectl scale deployment cache --replicas=0"
+      await cluster.send({ type: "run", run: "fault", line, stdin: "", follow: false })
+      await page.getByTestId("map-cause").getByText("Visitors get errors").waitFor({ timeout: 60_000 })
+      await page.waitForTimeout(3_000)
+    })
+  })
 
 const layoutBench = (id: string, width: number, height: number): Bench => ({
   id,
@@ -79,4 +103,11 @@ export const map: readonly Bench[] = [
   layoutBench("map-layout", 930, 407),
   layoutBench("map-layout-projector", 1920, 960),
   { id: "map-worker", title: "The worker's map of 25 workloads and 50 calls", unit: "CPU ms", run: measureWorker },
+  {
+    id: "map-page",
+    title: "Longest Orrery page task: that map with 5 visitors a second, and a fault",
+    unit: "ms",
+    aim: { atMost: 50 },
+    run: measurePage,
+  },
 ]

@@ -137,12 +137,18 @@ const fortyPods: Bench = {
     }),
 }
 
-/** Traces the page for five seconds and reports its longest task. */
-async function traceTasks(page: Page, browser: Browser, url: string): Promise<Awaited<ReturnType<Bench["run"]>>> {
+/** Traces the page for five seconds, and then `during`. Reports its longest task. */
+export async function traceTasks(
+  page: Page,
+  browser: Browser,
+  url: string,
+  during?: () => Promise<void>,
+): Promise<Awaited<ReturnType<Bench["run"]>>> {
   await browser.startTracing(page, {
     categories: ["devtools.timeline", "toplevel", "disabled-by-default-devtools.timeline"],
   })
   await page.waitForTimeout(settleMillis + 5_000)
+  await during?.()
   const trace = JSON.parse((await browser.stopTracing()).toString()) as { traceEvents: readonly TraceEvent[] }
   const tasks = ownTasks(trace.traceEvents, url)
   const durations = tasks.map(({ millis }) => millis)

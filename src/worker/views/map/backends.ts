@@ -1,12 +1,32 @@
 // Which workloads stand behind each Service. A Service is the way into its workload's card, so the answer must not
 // change when Pods go or a selector is mistyped.
 import type { Directory } from "../../../core/api/calls/directory.ts"
+import type { ObjectMeta } from "../../../core/api/meta.ts"
 import { closestMatch } from "../../../core/api/rules/closest-match.ts"
 import { fromMap, matches } from "../../../core/api/selectors.ts"
+import { isServing } from "../../../teaching/diagnosis/facts/pods.ts"
+import type { GraphObject } from "../../protocol/diagram.ts"
 import type { SystemMap } from "../../protocol/map.ts"
 import { serviceKeyOf, type Service, type Workload } from "../calls/workloads.ts"
 
-function workloadsBehind(service: Service, workloads: readonly Workload[], directory: Directory): readonly Workload[] {
+interface Context {
+  readonly workloads: readonly Workload[]
+  readonly directory: Directory
+  readonly drawn: ReadonlyMap<string, GraphObject>
+  /** The backends of the map before. */
+  readonly before: SystemMap["backends"]
+}
+
+/** A Service that lags a moment behind its Pods has only the plain symptom. */
+export const isBrokenService = ({ look, problem }: GraphObject): boolean =>
+  look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints"
+
+export const hasHadWorkload = (
+  directory: Directory,
+  { name, namespace }: Pick<ObjectMeta, "name" | "namespace">,
+): boolean => directory.some((each) => each.type === "workload" && each.name === name && each.namespace === namespace)
+
+function workloadsBehind(service: Service, { workloads, directory, drawn, before }: Context): readonly Workload[] {
   const { name, namespace } = service.metadata
   if (service.spec?.type === "ExternalName") return []
   const selector = fromMap(service.spec?.selector ?? {})
@@ -15,12 +35,17 @@ function workloadsBehind(service: Service, workloads: readonly Workload[], direc
   const selectsPod = ({ pods }: Workload): boolean =>
     selector.length > 0 && pods.some(({ metadata }) => matches(selector, metadata.labels))
   const selected = neighbours.filter((each) => each.services.includes(service) || selectsPod(each))
+  // A Service stays with its workload until it works for another.
+  const [key, card] = [serviceKeyOf(service.metadata), drawn.get(serviceKeyOf(service.metadata))]
+  const former = neighbours.filter((each) => before[key]?.includes(each.key))
+  const hasNoUse =
+    selected.length === 0 || (card && isBrokenService(card) && selected.every(({ pods }) => pods.some(isServing)))
+  if (former.length === 1 && hasNoUse && !selected.some((each) => former.includes(each))) return former
   if (selected.length > 0) return selected
   const namesake = neighbours.find(({ object }) => object.metadata.name === name)
   if (namesake) return [namesake]
   // The selector is right if its workload was deleted. A workload that has a Service is no candidate either.
-  if (directory.some((each) => each.type === "workload" && each.name === name && each.namespace === namespace))
-    return []
+  if (hasHadWorkload(directory, service.metadata)) return []
   const closest = closestMatch(
     selector,
     neighbours.flatMap(({ template, services }) => (services.length > 0 ? [] : template)),
@@ -28,14 +53,10 @@ function workloadsBehind(service: Service, workloads: readonly Workload[], direc
   return closest?.isWeak === false ? neighbours.filter(({ template }) => template === closest.object) : []
 }
 
-export const backendsOf = (
-  services: readonly Service[],
-  workloads: readonly Workload[],
-  directory: Directory,
-): SystemMap["backends"] =>
+export const backendsOf = (services: readonly Service[], context: Context): SystemMap["backends"] =>
   Object.fromEntries(
     services.map((service) => [
       serviceKeyOf(service.metadata),
-      workloadsBehind(service, workloads, directory).map(({ key }) => key),
+      workloadsBehind(service, context).map(({ key }) => key),
     ]),
   )

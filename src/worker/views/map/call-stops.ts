@@ -1,4 +1,5 @@
 // Where a call would stop now, by the gates of its path, and whose card that is to be shown on.
+import { isLoopback } from "../../../core/api/calls/service-names.ts"
 import { baseName } from "../../../core/base/base-name.ts"
 import { exampleAddress } from "../../../machine/net/public-sites.ts"
 import { dnsService, isServing, serviceAt, targetPortOn, type Service } from "../../../teaching/diagnosis/facts/pods.ts"
@@ -66,7 +67,8 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
     if (!meant) return stop({ ...onCaller, say: "unknownName", field: undefined })
     const isNeighbour = meant.namespace === call.client?.metadata.namespace
     const name = isNeighbour ? meant.name : `${meant.name}.${meant.namespace}`
-    return stop({ ...onCaller, say: "wrongName", about: { ...about, meant: name } })
+    const say = isLoopback(about.host) ? "ownPod" : stated?.replaces ? "changedName" : "wrongName"
+    return stop({ ...onCaller, say, about: { ...about, meant: name } })
   }
   const { port, ports } = valuesOf(gate)
   if (gate.name === "service" && port !== undefined && ports !== undefined)

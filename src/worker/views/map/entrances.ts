@@ -47,31 +47,39 @@ function throughRoute({ key, kind }: GraphObject, { index, graph }: System): rea
   return [{ ...route, target: undefined }, ...(service && !isExposed(service) ? [throughService(service)] : [])]
 }
 
-/** The Service from which calls lead to the most workloads, if any has calls. */
+/** How many workloads the calls of a card lead to. */
+function reachOf(card: string, calls: readonly MapCall[], { cardOf }: System): number {
+  const reached = new Set([card])
+  for (const key of reached)
+    for (const { from, to, kind } of calls) if (from === key && to && kind === "needed") reached.add(cardOf(to))
+  return reached.size - 1
+}
+
+/** The Service whose calls lead to the most workloads, if any has calls. */
 function frontOf(system: System, workloads: readonly MapWorkload[], calls: readonly MapCall[]): Service | undefined {
-  const reachOf = (start: string): number => {
-    const reached = new Set([start])
-    for (const key of reached)
-      for (const { from, to, kind } of calls)
-        if (from === key && to && kind === "needed") reached.add(system.cardOf(to))
-    return reached.size - 1
-  }
   const [front] = workloads
-    .flatMap(({ key, service, isStore }) => (service && !isStore ? { service, reach: reachOf(key) } : []))
+    .flatMap(({ key, service, isStore }) =>
+      service && !isStore ? { service, reach: reachOf(key, calls, system) } : [],
+    )
     .toSorted((a, b) => b.reach - a.reach)
   return front?.reach ? system.index.all.get(serviceKeyOf(front.service)) : undefined
 }
 
-/** A system that exposes nothing is entered at its front, from inside the cluster. */
+/** The likeliest come first. A system that exposes nothing is entered at its front, from inside the cluster. */
 export function entrancesOf(
   system: System,
   workloads: readonly MapWorkload[],
   calls: readonly MapCall[],
 ): readonly MapEntrance[] {
   const routes = [...system.drawn.values()].filter(({ kind }) => kind === "Ingress" || kind === "Gateway")
+  const isBalanced = ({ type }: MapEntrance): number => Number(type === "LoadBalancer")
+  const reach = ({ key }: MapEntrance): number => reachOf(system.cardOf(key), calls, system)
   const entrances = [
     ...routes.flatMap((route) => throughRoute(route, system)),
-    ...system.services.filter(isExposed).map(throughService),
+    ...system.services
+      .filter(isExposed)
+      .map(throughService)
+      .toSorted((a, b) => isBalanced(b) - isBalanced(a) || reach(b) - reach(a)),
   ]
   const front = entrances.some(({ target }) => target) ? undefined : frontOf(system, workloads, calls)
   return front ? [...entrances, throughService(front)] : entrances

@@ -41,7 +41,12 @@ function linksOf(calls: readonly FoundCall[], system: System, { failing, withGat
     const callee = system.cardOf(to)
     const seen = seenFailing.get(arrowId(from, callee))
     const plainStop = hasNoEndpoints(to, system) && seen ? { fault: undefined, isWaiting: false } : undefined
-    const stop = withGates ? (stopOf(call, system) ?? (seen && stopOnOtherNode(call, system))) : plainStop
+    const isInDoubt = seen !== undefined || failing.some((each) => each.to === from)
+    const stop = withGates
+      ? (stopOf(call, system) ?? (isInDoubt ? stopOnOtherNode(call, system) : undefined))
+      : plainStop
+    // An init container tries again after a pause, so its failed requests may be older than the callee's start.
+    if (kind === "start" && withGates && !stop) return { call, callee, stop, seen: undefined }
     // While a system starts, nothing counts as failing until a request does.
     return { call, callee, stop: stop?.isWaiting && !seen ? undefined : stop, seen }
   })
@@ -84,11 +89,25 @@ function nodesOf(card: string, system: System): string {
   return [...nodes].toSorted().slice(0, 4).join(", ") + (nodes.size > 4 ? ", …" : "")
 }
 
+/** The cards that the visitors' failing requests pass, nearest first. */
+function reachedBy(sources: readonly Failing[], links: readonly Link[], system: System): readonly string[] {
+  const reached = new Set(sources.filter(({ from }) => from.startsWith("users")).map(({ to }) => to))
+  for (const key of reached) {
+    for (const card of cardsBehind(key, system)) reached.add(card)
+    for (const { call, callee, stop } of links) if (call.from === key) reached.add(stop?.fault?.key ?? callee)
+  }
+  return [...reached]
+}
+
 const rolePrecedence: readonly CardFault["role"][] = ["cause", "suspect", "affected"]
 
 export function healthOf(calls: readonly FoundCall[], system: System, evidence: Evidence): Health {
   const failing = [...failingLinks(linksOf(calls, system, evidence), system)]
-  const needed = failing.filter(isNeeded)
+  const sources = evidence.failing.filter(({ from }) => !from.includes("/"))
+  const reached = reachedBy(sources, failing.filter(isNeeded), system)
+  const distanceOf = (key: string): number => (reached.includes(key) ? reached.indexOf(key) : reached.length)
+  // A card keeps the first fault that is found, which should be the one that visitors meet.
+  const needed = failing.filter(isNeeded).toSorted((a, b) => distanceOf(a.call.from) - distanceOf(b.call.from))
   const faults = new Map<string, CardFault>()
   const add = (fault: CardFault | undefined): void => {
     const known = fault && faults.get(fault.key)
@@ -101,6 +120,8 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
     needed.some(({ call }) => call.from === key && (call.kind === "start" || !call.stated?.isByStandIn))
   for (const { key } of system.workloads) if (!waitsForCallee(key)) add(faultOfWorkload(key, system))
   for (const fault of faultsOfOthers(system)) add(fault)
+  for (const { to, failure } of sources)
+    if (evidence.withGates && failure === "silence") add(faultOfEntrance(to, system))
   for (const { call, stop } of needed) {
     const isSuspect = call.isDoubtful === true && stop?.fault?.key === call.from
     if (stop?.fault) add({ ...stop.fault, role: isSuspect || stop.isWaiting ? "suspect" : "cause" })
@@ -120,9 +141,7 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
     const mayHaveOldAddress = seen?.failure !== "error" && hasMixedVariables(call.from, system)
     if (!stop?.fault) explain(callee, stop !== undefined, mayHaveOldAddress ? undefined : seen)
   }
-  const sources = evidence.failing.filter(({ from }) => !from.includes("/"))
   for (const seen of sources) {
-    if (evidence.withGates && seen.failure === "silence") add(faultOfEntrance(seen.to, system))
     const services = Object.keys(system.backends).filter((service) => system.cardOf(service) === seen.to)
     explain(seen.to, services.length > 0 && services.every((service) => hasNoEndpoints(service, system)), seen)
   }
@@ -133,25 +152,20 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
     add({ key: call.from, role: "affected", say: call.kind === "start" ? "waits" : "callsFail", about })
   }
 
-  // The cards that the visitors' failing requests pass, nearest first.
-  const reached = new Set(sources.filter(({ from }) => from.startsWith("users")).map(({ to }) => to))
-  for (const key of reached) {
-    for (const card of cardsBehind(key, system)) reached.add(card)
-    for (const { call, callee, stop } of needed) if (call.from === key) reached.add(stop?.fault?.key ?? callee)
-  }
   // Without a known cause, the end of the chain says most.
   const isLast = (key: string): boolean => needed.some(({ call, callee }) => call.from === key && !passesOn(callee))
   const rank = ({ key, role }: CardFault): number =>
-    role === "affected" ? 5 - Number(isLast(key)) : (reached.has(key) ? 0 : 2) + Number(role === "suspect")
+    role === "affected" ? 5 - Number(isLast(key)) : (reached.includes(key) ? 0 : 2) + Number(role === "suspect")
   const failureOf = ({ stop, callee, seen }: Link): MapCall["failure"] => {
-    if (stop?.policies) return "blocked"
-    if (stop) return stop.fault?.say === "dnsDown" ? "passes" : "stops"
+    // A failed lookup never gets near the callee, so no mark stands there.
+    if (stop?.fault?.say === "dnsDown" || stop?.fault?.say === "dnsPolicy") return "passes"
+    if (stop) return stop.policies ? "blocked" : "stops"
     return seen && !passesOn(callee) ? "stops" : "passes"
   }
   return {
     faults: [...faults.values()]
-      .map((fault): CardFault => (reached.has(fault.key) ? { ...fault, reachesVisitors: true } : fault))
-      .toSorted((a, b) => rank(a) - rank(b)),
+      .map((fault): CardFault => (reached.includes(fault.key) ? { ...fault, reachesVisitors: true } : fault))
+      .toSorted((a, b) => rank(a) - rank(b) || (a.role === "affected" ? 0 : distanceOf(a.key) - distanceOf(b.key))),
     failingSources: sources.map(({ from, to }) => ({ source: from, card: to })),
     failures: new Map(
       failing.map((link) => [link.call.id, { failure: failureOf(link), policies: link.stop?.policies }]),

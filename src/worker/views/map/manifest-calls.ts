@@ -1,7 +1,7 @@
 // The calls that workloads' manifests name, and the card that each leads to.
 import { shownHost } from "../../../core/api/calls/calls.ts"
 import type { CallKind, ServiceName } from "../../../core/api/calls/contract.ts"
-import { knownService } from "../../../core/api/calls/service-names.ts"
+import { isLoopback, knownService } from "../../../core/api/calls/service-names.ts"
 import { callsVariable } from "../../../core/api/calls/stated-calls.ts"
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import { fromMap, matches } from "../../../core/api/selectors.ts"
@@ -68,12 +68,28 @@ function meantBy(named: ServiceName, caller: Workload, { ctx, workloads, service
   return own && serviceKeyOf(own.metadata)
 }
 
+function isToSidecar(
+  { container, targets: [{ host, port }] }: ContainerCall,
+  { template: { spec } }: Workload,
+): boolean {
+  const others = [
+    ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy),
+    ...spec.containers,
+  ].filter(({ name }) => name !== container)
+  // A proxy often declares no port.
+  return (
+    isLoopback(host) && others.some(({ ports }) => ports?.some(({ containerPort }) => containerPort === port) ?? true)
+  )
+}
+
 function targetOf(call: ContainerCall, kind: CallKind, caller: Workload, system: System): string | undefined {
   if (kind === "outside" && !call.service) return undefined
   const named = call.service ?? { name: call.targets[0].host, namespace: caller.object.metadata.namespace ?? "" }
   const key = serviceKeyOf(named)
   if (system.index.all.has(key)) return key
-  return kind === "outside" || kind === "unused" ? undefined : (meantBy(named, caller, system) ?? key)
+  if (kind === "outside" || kind === "unused" || isToSidecar(call, caller)) return undefined
+  const before = call.replaces && serviceKeyOf(call.replaces)
+  return meantBy(named, caller, system) ?? (before && system.index.all.has(before) ? before : key)
 }
 
 /** Of a container's calls to one address, the arrow shows the first of these kinds. */

@@ -106,6 +106,18 @@ const ingressPolicy: Case = {
 const cases: readonly Case[] = [
   scaledToZero,
   misspelt,
+  {
+    ...misspelt,
+    name: "an address that was changed to localhost",
+    steps: ["kubectl set env deployment/bookings SEATS_URL=http://localhost:9000"],
+    cause: "bookings ownPod",
+  },
+  {
+    ...misspelt,
+    name: "an address that was changed to an unknown name",
+    steps: ["kubectl set env deployment/bookings SEATS_URL=http://inventory"],
+    cause: "bookings changedName",
+  },
   wrongPort,
   ingressPolicy,
   {
@@ -154,7 +166,7 @@ const cases: readonly Case[] = [
     repair: ingressPolicy.repair,
     cause: "seats dnsPolicy",
     affected: ["bookings", "web"],
-    ends: ["seats > seats-db blocked"],
+    ends: [],
   },
   {
     name: "CoreDNS without Pods",
@@ -281,7 +293,7 @@ describe("a fault @slow", () => {
 
   test("of a deleted Deployment is on its Service, and not on a neighbour", () => {
     const { causes, affected } = marksOf(visited(after(["kubectl delete deployment seats"])).system)
-    expect([causes, affected]).toEqual([["seats noWorkload"], ["bookings", "web"]])
+    expect([causes, affected]).toEqual([["seats deleted"], ["bookings", "web"]])
   })
 
   test("behind a Service of two workloads is the cause, and not that Service", () => {
@@ -321,6 +333,44 @@ describe("a fault @slow", () => {
     watcher.cluster.command("kubectl apply -f -", { stdin: readFileSync("lessons/examples/cinema.yaml", "utf8") })
     watcher.cluster.run(seconds(20))
     expect(changedFields()).toEqual([])
+  })
+
+  test("in a quota is harmless while Pods serve, and the cause once none is left", () => {
+    const watcher = after(["kubectl create quota few --hard=pods=1", "sleep 5", scale("seats", 5)], {}, 10)
+    expect(marksOf(watcher.look().system)).toEqual({ causes: ["seats lacksPods?"], affected: [] })
+    perform(watcher.cluster, ["kubectl delete pods -l app=seats --now"])
+    expect(marksOf(watcher.after(10).system).causes).toEqual(["seats noPods"])
+  })
+
+  test.each([
+    { service: "seats", selector: "app=cache", card: "seats", say: "selectsOthers" },
+    { service: "front", selector: "app=frontend", card: "web", say: "serviceBroken" },
+  ])("in the selector $selector leaves Service $service with its workload", ({ service, selector, card, say }) => {
+    const watcher = after(["kubectl expose deployment web --name=front --port=80 --target-port=8080"], {}, 5)
+    const { backends } = watcher.look().system
+    perform(watcher.cluster, [`kubectl set selector service ${service} ${selector}`])
+    const frames = [watcher.look(), ...watcher.frames(4)].map(({ system }) => system)
+    for (const frame of frames) expect(frame.backends).toEqual(backends)
+    expect(frames.map(marksOf).at(-1)?.causes).toEqual([`${card} ${say}`])
+  })
+
+  test("is none if a Service moves to another workload that works", () => {
+    const watcher = after([])
+    perform(watcher.cluster, ["kubectl set selector service suggestions app=films"])
+    const { backends, faults } = watcher.after(4).system
+    expect([backends["services/default/suggestions"], faults]).toEqual([["deployments/default/films"], []])
+  })
+
+  test("in a policy that denies everything is named where the visitors meet it", () => {
+    const denyAll = { ...policy("", {}), spec: { podSelector: {}, policyTypes: ["Ingress"] } }
+    const { faults } = visited(after([denyAll], {}, 5)).system
+    expect(faults[0]).toMatchObject({ say: "entrancePolicy", about: { name: "web" }, reachesVisitors: true })
+  })
+
+  test("is told of the caller that visitors reach", () => {
+    const worker = objectsOfWorkload({ name: "archive", env: { QUEUE_URL: "amqp://queue" }, port: 8080 })
+    const { faults } = visited(after([...worker, "kubectl delete service queue"], {}, 20)).system
+    expect(faults[0]).toMatchObject({ say: "noService", about: { caller: "bookings" } })
   })
 
   test("in the visitors' own address blames no card", () => {
@@ -371,6 +421,23 @@ describe("a fault @slow", () => {
     expect(marksOf(watcher.after(5).system)).toEqual({ causes: ["audit policy?"], affected: [] })
   })
 
+  test.each(["node-1", "node-2", "node-3"])("in the rules of %s is named, whichever Pod is the newest", (node) => {
+    const affinity = { labelSelector: { matchLabels: { app: "web" } }, topologyKey: "kubernetes.io/hostname" }
+    const apart = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [affinity] } }
+    const watcher = after([
+      scale("web", 0),
+      patch("deployment web", "/spec/template/spec/affinity", apart),
+      scale("web", 3),
+    ])
+    watcher.cluster.sendToHost(node, { type: "process/hang", process: "kube-proxy" })
+    perform(watcher.cluster, ["kubectl delete pods -l app=suggestions", "kubectl delete pods -l app=bookings"])
+    watcher.cluster.run(seconds(30))
+    watcher.sendVisitors("web.default:80", 6)
+    const named = watcher.frames(10).flatMap(({ system }) => system.faults.filter(({ role }) => role === "cause"))
+    expect(JSON.stringify(named.at(-1))).toContain(node)
+    expect(new Set(named.map(({ key, say }) => `${baseName(key)} ${say}`))).toEqual(new Set(["web unreachable"]))
+  })
+
   test("of a node is shown on the workload that ran there", () => {
     const others = "kubectl cordon node-3; kubectl drain node-3 --ignore-daemonsets"
     const watcher = after([others, "sleep 25; kubectl uncordon node-3"], {}, 40)
@@ -383,7 +450,7 @@ describe("a fault @slow", () => {
     const early = marksOf(visited(watcher, 10).system)
     expect.soft([early.causes.map((each) => each.split(" ")[0]), early.affected]).toEqual([["seats-db"], affected])
     watcher.cluster.run(seconds(50))
-    expect(marksOf(watcher.after(5).system)).toEqual({ causes: ["seats-db podsFail"], affected })
+    expect(marksOf(watcher.after(5).system)).toEqual({ causes: ["seats-db nodeLost"], affected })
   })
 })
 

@@ -47,7 +47,7 @@ export class MapFeed {
     // The page must not draw a card whose calls it does not have yet.
     const hasOtherCards = cardsIn(graph) !== cardsIn(this.#system?.graph)
     if (!hasChanged || (!hasOtherCards && wallMillis - this.#last.wallMillis < intervalMillis)) return { ...rates }
-    this.#system = systemOf(new ObjectIndex(objects.all), graph, contextOf(cluster))
+    this.#system = systemOf(new ObjectIndex(objects.all), graph, contextOf(cluster), this.#system)
     const map = this.#compute(this.#system, input)
     this.#last = { ...this.#last, wallMillis, failing: JSON.stringify(this.#meter.failing) }
     return { map, ...rates }

@@ -1,8 +1,11 @@
 // What the graph's cards say is wrong with a workload, a Service or a route, even without a caller.
+import { baseName } from "../../../core/base/base-name.ts"
 import { fieldOf } from "../../../teaching/diagnosis/evidence.ts"
 import { dnsService } from "../../../teaching/diagnosis/facts/pods.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
 import type { CardFault } from "../../protocol/map.ts"
+import { serviceKeyOf } from "../calls/workloads.ts"
+import { hasHadWorkload, isBrokenService } from "./backends.ts"
 import type { System } from "./system.ts"
 
 const isFailing = ({ look, problem }: GraphObject): boolean =>
@@ -30,22 +33,34 @@ export function faultOfWorkload(key: string, system: System): CardFault | undefi
   const isServing = pods.some((pod) => pod.look === "ready" && !isFailing(pod))
   const [first] = failing
   if (first) {
-    const status = typeof first.status === "string" ? first.status.replace(/ \d+\/\d+$/, "") : ""
-    const counts = { count: failing.length, all: pods.length, status: first.look === "unknown" ? "" : status }
-    const say = isServing || first.look === "ready" ? "somePodsFail" : "podsFail"
     // Pods that fail beside ready ones, as in a stuck rollout, get no requests.
     const role = isServing && first.look !== "ready" ? "suspect" : "cause"
+    if (first.look === "unknown")
+      return { key, role, say: "nodeLost", about: { ...about, node: first.pod?.node ?? "" } }
+    const status = typeof first.status === "string" ? first.status.replace(/ \d+\/\d+$/, "") : ""
+    const counts = { count: failing.length, all: pods.length, status }
+    const say = isServing || first.look === "ready" ? "somePodsFail" : "podsFail"
     return { key, role, say, about: { ...about, ...counts }, detail: first.problem ?? first.status }
   }
-  if (workload.problem) return { key, role: "cause", say: "broken", about, detail: workload.problem }
-  // A Service lags a moment behind its Pods, and then has only the plain symptom.
-  const service = servicesOf(key, system).find(
-    ({ look, problem }) => look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints",
-  )
+  if (workload.problem && isServing) return { key, role: "suspect", say: "lacksPods", about, detail: workload.problem }
+  if (workload.problem)
+    return { key, role: "cause", say: pods.length === 0 ? "noPods" : "broken", about, detail: workload.problem }
+  const service = servicesOf(key, system).find(isBrokenService)
   if (!service || !isServing) return undefined
   const { name, problem: detail } = service
   const stored = system.ctx.object(service.key)
   const field = stored && fieldOf(stored, "spec")
+  const other = system.workloads.find(
+    (each) => each.key !== key && each.services.some(({ metadata }) => serviceKeyOf(metadata) === service.key),
+  )
+  if (other)
+    return {
+      key,
+      role: "cause",
+      say: "selectsOthers",
+      about: { ...about, service: name, other: baseName(other.key) },
+      field,
+    }
   return { key, role: "cause", say: "serviceBroken", about: { ...about, service: name }, detail, field }
 }
 
@@ -65,15 +80,18 @@ export const hasNoEndpoints = (key: string, { drawn }: System): boolean =>
   drawn.get(key)?.role === "service" && drawn.get(key)?.look === "failed"
 
 /** The routes, Gateways and Services that have a card of their own and a problem. */
-export function faultsOfOthers({ graph, backends }: System): readonly CardFault[] {
+export function faultsOfOthers({ graph, backends, ctx }: System): readonly CardFault[] {
   const isOwnCard = ({ key, role, look }: GraphObject): boolean =>
     role === "route" || role === "gateway" || (role === "service" && look === "failed" && !backends[key]?.length)
   return graph.objects
     .filter((object) => object.problem && !object.missing && (isOwnCard(object) || object.key === dnsService))
-    .map(({ key, kind, name, role, problem: detail }): CardFault => {
+    .map(({ key, kind, name, namespace, role, problem: detail }): CardFault => {
+      if (key === dnsService) return { key, role: "cause", say: "dnsDown", about: { name } }
       // The selector's nearest Pods belong to other workloads, so naming them would mislead.
-      if (role === "service")
-        return { key, role: "cause", say: key === dnsService ? "dnsDown" : "noWorkload", about: { name } }
+      if (role === "service") {
+        const say = hasHadWorkload(ctx.directory ?? [], { name, namespace }) ? "deleted" : "noWorkload"
+        return { key, role: "cause", say, about: { name } }
+      }
       return { key, role: "cause", say: "broken", about: { name: `${kind} ${name}` }, detail }
     })
 }

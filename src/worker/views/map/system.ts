@@ -20,13 +20,18 @@ export interface System {
   readonly cardOf: (key: string) => string
 }
 
-export function systemOf(index: ObjectIndex, graph: ObjectGraph, ctx: DiagnosisContext): System {
+export function systemOf(index: ObjectIndex, graph: ObjectGraph, ctx: DiagnosisContext, before?: System): System {
   const drawn = new Map(graph.objects.flatMap((object) => (object.missing ? [] : [[object.key, object] as const])))
   const workloads = workloadsIn(index, (_, key) => drawn.has(key))
   const services: readonly Service[] = objectsOf(index, "services").filter(({ metadata }) =>
     drawn.has(`services/${metadata.namespace}/${metadata.name}`),
   )
-  const backends = backendsOf(services, workloads, ctx.directory ?? [])
+  const backends = backendsOf(services, {
+    workloads,
+    drawn,
+    directory: ctx.directory ?? [],
+    before: before?.backends ?? {},
+  })
   const cardOf = (key: string): string => cardOfStop(workloadKeyOf(index, key), backends)
   return { index, ctx, graph, drawn, workloads, services, backends, cardOf }
 }

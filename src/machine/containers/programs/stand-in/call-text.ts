@@ -41,8 +41,8 @@ export function callsNotice(calls: readonly Call[], problems: readonly string[])
       .map((call) => shownHost(call, call.targets.map(addressOf).join(" or ")))
     return addresses.length > 0 ? `${heading} ${addresses.join(", ")}.` : []
   })
-  const changed = calls.flatMap(({ isChanged, targets: [{ host }] }) =>
-    isChanged
+  const changed = calls.flatMap(({ replaces, targets: [{ host }] }) =>
+    replaces
       ? `${host} has replaced an address in the cluster, so it is called. If it is outside the cluster, add ${host}=outside to ${callsVariable}`
       : [],
   )

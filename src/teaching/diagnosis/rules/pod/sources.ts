@@ -97,16 +97,12 @@ export function environmentEvidence(it: PodCase, error?: Values): Evidence | und
   return reference && referenceEvidence(it, containerCard(it), reference)
 }
 
-const besideStandInCard = cardText(
-  "notFoundBesideStandIn",
-  '{{kind}} "{{name}}" not found. The placeholder for {{image}} will not create it',
-)
+const amongStandInsCard = cardText("notFoundAmongStandIns", '{{kind}} "{{name}}" not found. No stand-in will create it')
 
-/** It names a stand-in whose real program might have created the object. */
+/** A stand-in's real program might have created the object. */
 function missingSourceCard({ kind, source = "" }: Values, { pod, ctx }: PodCase): Words {
   const about = { kind: kind === "secret" ? "Secret" : "ConfigMap", name: source }
-  const image = possibleWriter(podsIn(ctx, pod.metadata.namespace))
-  return image ? besideStandInCard({ ...about, image }) : notFoundCard(about)
+  return possibleWriter(podsIn(ctx, pod.metadata.namespace)) ? amongStandInsCard(about) : notFoundCard(about)
 }
 
 const missingSource: ErrorDefinition<PodCase> = {

@@ -83,9 +83,9 @@ const marks: Readonly<Record<Mark, string>> = {
   identity: "diagram-identity",
   tint: "diagram-tint",
   problem: "diagram-problem",
-  cause: "diagram-problem border-l-problem ring-1 ring-problem",
+  cause: "diagram-problem border-l-problem ring-1 ring-problem forced-colors:border-4 forced-colors:border-solid",
   suspect: "border-affected bg-affected/12 ring-1 ring-affected forced-colors:border-3 forced-colors:border-dotted",
-  affected: "border-affected ring-[0.5px] ring-affected forced-colors:border-2 forced-colors:border-dashed",
+  affected: "border-affected ring-[0.5px] ring-affected forced-colors:border-dashed",
   alert: "border-problem bg-problem-fill/60 forced-colors:border-3 forced-colors:border-double",
   dashed: "border-dashed",
   strong: "border-line-strong",
@@ -151,7 +151,7 @@ export const BoxView = memo(function BoxView({ data: { box, button }, selected }
           ))}
         </div>
       </div>
-      {hasMenu(box) && button && lines.length > 0 && <MenuButton id={id} isAlwaysShown={frame === "none"} />}
+      {hasMenu(box) && button && lines.length > 0 && <MenuButton id={id} frame={frame} />}
       {button && (disclosure === "closed" || disclosure === "open") && (
         <Toggle id={id} isOpen={disclosure === "open"} />
       )}
@@ -188,6 +188,8 @@ function LineView({ line, isCentred }: { readonly line: Line; readonly isCentred
 const cornerButton =
   "absolute top-px flex h-6 max-h-[calc(100%-2px)] w-6 cursor-pointer items-center justify-center rounded-card text-muted hover:bg-hover hover:text-text"
 const onHover = "bg-raised opacity-0 group-hover/card:opacity-100"
+/** A pill has no corner to spare, so its button stands on the border. */
+const onRoundCorner = "translate-x-1.5 -translate-y-1.5 rounded-full! border border-line-strong"
 
 /** A shortcut for the pointer. The card's menu has the same. */
 function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean }): ReactNode {
@@ -211,7 +213,7 @@ function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean 
 }
 
 /** A shortcut for the pointer. The keyboard opens the same menu with M. */
-function MenuButton({ id, isAlwaysShown }: { readonly id: string; readonly isAlwaysShown: boolean }): ReactNode {
+function MenuButton({ id, frame }: Pick<Box, "id" | "frame">): ReactNode {
   const t = useText()
   return (
     <span
@@ -219,7 +221,7 @@ function MenuButton({ id, isAlwaysShown }: { readonly id: string; readonly isAlw
       data-testid={`menu-${id}`}
       data-no-export
       title={t("diagram>menuOf", { name: id.slice(id.lastIndexOf("/") + 1) })}
-      className={`${cornerButton} right-px ${isAlwaysShown ? "" : onHover}`}
+      className={`${cornerButton} right-px ${frame === "none" ? "" : onHover} ${frame === "pill" ? onRoundCorner : ""}`}
       onClick={(event) => {
         event.stopPropagation()
         openMenu(id, event.clientX, event.clientY)

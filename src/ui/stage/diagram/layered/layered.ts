@@ -110,7 +110,11 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
   function place(origin: Rect, parent: string | undefined): readonly Wire[] {
     const [alongOrigin, acrossOrigin] = isVertical ? [origin.y, origin.x] : [origin.x, origin.y]
     const shifted = ({ start, end }: Extent, by: number): Extent => ({ start: start + by, end: end + by })
-    const ranks = orderedRanks(ranking, areas, graph.keepsOrder)
+    const ranks = orderedRanks(ranking, {
+      areas,
+      keepsOrder: graph.keepsOrder,
+      placeBefore: (id) => sheet.recall(`place of ${id}`),
+    })
     const strips = ranks.flatMap((rank, i) =>
       bands.map((band): Strip => {
         const inset = insetOf(band.title)
@@ -122,6 +126,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
       }),
     )
     const centres = centresOf(strips, hopsOf(ranking))
+    if (!graph.keepsOrder) for (const [id, centre] of centres) sheet.remember(`place of ${id}`, centre)
     const subjectOf = (area: string): string => `namespace:${area}`
     for (const { area, title, firstRank, lastRank, ...band } of bands) {
       if (!title) continue

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest"
-import { orderedRanks } from "./order.ts"
+import { orderedRanks, type OrderOptions } from "./order.ts"
 import { rankingOf } from "./ranks.ts"
 
 /** A link is written "a>b". An upper-case node is in the area "upper". */
-function orderOf(nodes: string, links: string, keepsOrder = false): readonly string[] {
+function orderOf(nodes: string, links: string, options: Partial<OrderOptions> = {}): readonly string[] {
   const graph = {
     nodes: nodes.split(" ").map((id) => ({ id, area: id === id.toUpperCase() ? "upper" : "" })),
     links: links.split(" ").map(([from = "", , to = ""]) => ({ from, to })),
   }
   const ranking = rankingOf(graph, { capacity: Infinity, isBundled: false })
-  return orderedRanks(ranking, ["", "upper"], keepsOrder).map((rank) =>
+  return orderedRanks(ranking, { areas: ["", "upper"], ...options }).map((rank) =>
     rank.map(({ node }) => node?.id ?? "|").join(""),
   )
 }
@@ -27,6 +27,15 @@ test("keeps each area together, and moves the cards of another to avoid a crossi
 })
 
 test("moves only lanes if the nodes keep their order", () => {
-  expect(orderOf("a b c m n x", "a>m b>m b>x c>n n>x", true)).toEqual(["abc", "m|n", "x"])
-  expect(orderOf("a b x y", "a>y b>x", true)).toEqual(["ab", "xy"])
+  expect(orderOf("a b c m n x", "a>m b>m b>x c>n n>x", { keepsOrder: true })).toEqual(["abc", "m|n", "x"])
+  expect(orderOf("a b x y", "a>y b>x", { keepsOrder: true })).toEqual(["ab", "xy"])
+})
+
+const shownAs = (order: string): Partial<OrderOptions> => ({
+  placeBefore: (id) => (order.includes(id) ? order.indexOf(id) : undefined),
+})
+
+test("keeps the order on the screen, unless another has fewer crossings", () => {
+  expect(orderOf("r a b c x", "r>a r>b r>c c>x", shownAs("rcab"))).toEqual(["r", "cab", "x"])
+  expect(orderOf("r a b x y", "r>a r>b a>x b>y", shownAs("rbaxy"))).toEqual(["r", "ab", "xy"])
 })

@@ -2,7 +2,8 @@
 //
 // Two heuristics take turns. A sweep sorts each rank by the mean position of its items' neighbours in the rank before
 // ("barycentre"). Sifting then tries each item in every place of its rank, and leaves it where the fewest lines cross.
-// The sweeps alternate in direction, and the best order of all rounds is kept.
+// The sweeps alternate in direction, and the best order of all rounds is kept. The order on the screen takes part as the
+// first round, so a card changes its place only if that removes a crossing.
 import type { Item, Ranking } from "./ranks.ts"
 
 interface Vertex {
@@ -53,13 +54,15 @@ function crossingsIn(rank: readonly Vertex[]): number {
   return count
 }
 
-/** A vertex without neighbours on that side keeps its place. */
-function sortByNeighbours(run: Run, side: Side): void {
-  const meanOf = (vertex: Vertex): number =>
-    vertex[side].reduce((sum, { position }) => sum + position, 0) / vertex[side].length
-  const isLinked = (vertex: Vertex): boolean => vertex[side].length > 0
-  const sorted = run.vertices.filter(isLinked).toSorted((a, b) => meanOf(a) - meanOf(b))
-  for (const [i, vertex] of run.vertices.entries()) if (isLinked(vertex)) run.vertices[i] = sorted.shift() ?? vertex
+const meanOf = (vertices: readonly Vertex[]): number | undefined =>
+  vertices.length > 0 ? vertices.reduce((sum, { position }) => sum + position, 0) / vertices.length : undefined
+
+/** A vertex without a key keeps its place. */
+function sortBy(run: Run, keyOf: (vertex: Vertex) => number | undefined): void {
+  const keys = new Map(run.vertices.map((vertex) => [vertex, keyOf(vertex)]))
+  const hasKey = (vertex: Vertex): boolean => keys.get(vertex) !== undefined
+  const sorted = run.vertices.filter(hasKey).toSorted((a, b) => (keys.get(a) ?? 0) - (keys.get(b) ?? 0))
+  for (const [i, vertex] of run.vertices.entries()) if (hasKey(vertex)) run.vertices[i] = sorted.shift() ?? vertex
   renumber(run)
 }
 
@@ -78,10 +81,22 @@ function sift(vertex: Vertex, run: Run): boolean {
   return true
 }
 
-function siftAll(runs: readonly Run[], canMove: (vertex: Vertex) => boolean): void {
+interface Result {
+  readonly order: readonly (readonly Item[])[]
+  readonly count: number
+}
+
+/** Sifts until nothing moves. */
+function sifted(ranks: readonly (readonly Run[])[], canMove: (vertex: Vertex) => boolean = () => true): Result {
   for (let hasMoved = true; hasMoved;) {
     hasMoved = false
-    for (const run of runs) for (const vertex of run.vertices.filter(canMove)) hasMoved = sift(vertex, run) || hasMoved
+    for (const run of ranks.flat())
+      for (const vertex of run.vertices.filter(canMove)) hasMoved = sift(vertex, run) || hasMoved
+  }
+  const order = ranks.map((rank) => rank.flatMap(({ vertices }) => vertices))
+  return {
+    order: order.map((rank) => rank.map(({ item }) => item)),
+    count: order.reduce((sum, rank) => sum + crossingsIn(rank), 0),
   }
 }
 
@@ -105,23 +120,33 @@ function runsOf(ranking: Ranking, areas: readonly string[]): readonly (readonly 
   )
 }
 
-/** In each rank, the items of an area stand together, in the order of `areas`. With `keepsOrder`, only lanes move. */
+export interface OrderOptions {
+  /** In each rank, the items of an area stand together, in this order. */
+  readonly areas: readonly string[]
+  /** Whether only lanes may move. */
+  readonly keepsOrder?: boolean | undefined
+  /** Where an item stood across its rank in the previous layout. */
+  readonly placeBefore?: (id: string) => number | undefined
+}
+
 export function orderedRanks(
   ranking: Ranking,
-  areas: readonly string[],
-  keepsOrder = false,
+  { areas, keepsOrder, placeBefore = () => undefined }: OrderOptions,
 ): readonly (readonly Item[])[] {
-  const ranks = runsOf(ranking, areas)
-  const runs = ranks.flat()
-  let best = { order: ranking.ranks, count: Infinity }
-  for (let round = 0; round < (keepsOrder ? 1 : roundCount) && best.count > 0; round++) {
-    const isForward = round % 2 === 0
-    if (!keepsOrder)
-      for (const run of isForward ? runs : runs.toReversed()) sortByNeighbours(run, isForward ? "before" : "after")
-    siftAll(runs, ({ item }) => !keepsOrder || !item.node)
-    const order = ranks.map((rank) => rank.flatMap(({ vertices }) => vertices))
-    const count = order.reduce((sum, rank) => sum + crossingsIn(rank), 0)
-    if (count < best.count) best = { order: order.map((rank) => rank.map(({ item }) => item)), count }
+  if (keepsOrder) return sifted(runsOf(ranking, areas), ({ item }) => !item.node).order
+  const results: Result[] = []
+  if (ranking.ranks.flat().some(({ id }) => placeBefore(id) !== undefined)) {
+    const shown = runsOf(ranking, areas)
+    for (const run of shown.flat()) sortBy(run, ({ item }) => placeBefore(item.id))
+    results.push(sifted(shown))
   }
-  return best.order
+  // Sweeps that began with the order on the screen could find another at every layout, and the cards would never rest.
+  const ranks = runsOf(ranking, areas)
+  for (let round = 0; round < roundCount && results.at(-1)?.count !== 0; round++) {
+    const [runs, side]: [readonly Run[], Side] =
+      round % 2 === 0 ? [ranks.flat(), "before"] : [ranks.flat().toReversed(), "after"]
+    for (const run of runs) sortBy(run, (vertex) => meanOf(vertex[side]))
+    results.push(sifted(ranks))
+  }
+  return results.reduce((best, each) => (each.count < best.count ? each : best)).order
 }

@@ -27,6 +27,8 @@ export interface Subject {
   readonly scales?: readonly Scale[]
   /** The cards that the camera shows where the view does not fit, the most important first. */
   readonly keptInView?: readonly string[]
+  /** Whether its cards are read in the order in which it places them, and not from the top left. */
+  readonly isPlacedInOrder?: boolean
   /** The view is enlarged only while it keeps this width. */
   readonly comfortableWidth: (pane: Size) => number
 }
@@ -79,7 +81,7 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
     const drawing = subject.draw(sheet)
     return {
       ...drawing,
-      boxes: inReadingOrder(sheet.boxes),
+      boxes: inReadingOrder(sheet.boxes, subject),
       rects: sheet.rects,
       level: detail,
       zoom,
@@ -132,12 +134,12 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
 }
 
 /** Groups first, as React Flow requires. Then the cards, group by group, each group's heading before the rest. */
-function inReadingOrder(boxes: readonly Box[]): readonly Box[] {
+function inReadingOrder(boxes: readonly Box[], { isPlacedInOrder }: Subject): readonly Box[] {
   const groups = new Map(boxes.filter(({ subject }) => subject !== undefined).map((group) => [group.id, group]))
   const placeOf = (box: Box): Rect => (groups.get(box.parent ?? "") ?? box).rect
   const isHeading = ({ id, parent }: Box): number => Number(parent === groupId(id))
-  const cards = boxes
-    .filter(({ subject }) => subject === undefined)
-    .toSorted((a, b) => placeOf(a).y - placeOf(b).y || placeOf(a).x - placeOf(b).x || isHeading(b) - isHeading(a))
+  const cards = boxes.filter(({ subject }) => subject === undefined)
+  if (!isPlacedInOrder)
+    cards.sort((a, b) => placeOf(a).y - placeOf(b).y || placeOf(a).x - placeOf(b).x || isHeading(b) - isHeading(a))
   return [...groups.values(), ...cards]
 }

@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from "react"
+import { focus } from "../../../view-state/diagram-focus.ts"
 import { Button } from "../../../widgets/button.tsx"
 import type { MapModel } from "./model.ts"
 import { mapText } from "./text.ts"
@@ -13,7 +14,7 @@ interface Props {
 export function AddCall({ model: { facts, units }, onAdd, onClose }: Props): ReactNode {
   const { workloads } = facts.system
   const callers = workloads.filter(({ editable }) => editable.length > 0).map(({ key }) => key)
-  const [from, setFrom] = useState(callers[0] ?? "")
+  const [from, setFrom] = useState(() => callers.find((key) => key === focus.getState().tabStop) ?? callers[0] ?? "")
   const callees = workloads.filter(({ key, service }) => service && key !== from).map(({ key }) => key)
   const [chosen, setTo] = useState("")
   const to = callees.includes(chosen) ? chosen : callees[0]

@@ -1,4 +1,5 @@
 // A card of two lines: a name, and one line of state. Its size does not depend on that state.
+import type { Slot } from "../../../../worker/protocol/diagram.ts"
 import type { CardFault } from "../../../../worker/protocol/map.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { slotsSpan } from "../cards/slots.ts"
@@ -82,8 +83,10 @@ export function briefBlock(sheet: Sheet, brief: Brief, widthMin: number): Block 
 }
 
 /** A slot for each Pod, or else the shape of the status. */
-export function leadOf(sheet: Sheet, { object }: Appearance): Span | undefined {
-  const slots = slotsSpan(sheet, { object, slotColours: object.slots?.map(() => "var(--ready)") })
+export function leadOf(sheet: Sheet, { object }: Appearance, fault: CardFault | undefined): Span | undefined {
+  const colourOf = ({ look }: Slot): string =>
+    look !== "ready" && fault?.role === "cause" ? "var(--problem)" : "var(--ready)"
+  const slots = slotsSpan(sheet, { object, slotColours: object.slots?.map(colourOf) })
   const pitch = slots ? Math.min(slotHeight + 4, Math.floor(slotsWidthMax / slots.slots.length)) : 0
   if (slots && pitch >= slotPitchMin) return { ...slots, height: slotHeight, pitch }
   return object.wanted === 0 ? undefined : status(object.look)
@@ -105,8 +108,8 @@ export function usualWords({ t }: Sheet, { object }: Appearance): readonly strin
 /** What a card says of its fault, from the longest form to the shortest. */
 export function faultWords({ say, about }: CardFault): readonly string[] {
   const brief = mapText(`state>${say}`, about)
-  if (say === "podsFail") return present(String(about["status"] ?? ""), brief)
-  return say === "policy" || say === "entrancePolicy" || say === "dnsPolicy"
-    ? [mapText(`state>${say}Named`, about), brief]
-    : [brief]
+  if (say === "podsFail" || say === "somePodsFail") return present(String(about["status"] ?? ""), brief)
+  if (say === "policy" || say === "entrancePolicy")
+    return [mapText("state>policyNamed", about), mapText("state>byPolicy"), brief]
+  return say === "dnsPolicy" || say === "nodeLost" ? [mapText(`state>${say}Named`, about), brief] : [brief]
 }

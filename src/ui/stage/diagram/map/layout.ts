@@ -27,23 +27,24 @@ export function mapSubject(model: MapModel): Subject {
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
     scales,
+    isPlacedInOrder: true,
     key: [...insides.keys(), facts.openPod?.object.key].join(),
     comfortableWidth: () => 700,
     load:
       graph.nodes.length +
       graph.links.length +
       [...insides.values()].reduce((sum, { objects }) => sum + objects.length, 0),
-    keptInView: present(facts.openPod?.object.key, opened, cause && nodeOf.get(cause.key)),
+    keptInView: present(facts.openPod?.object.key, opened, cause && (nodeOf.get(cause.key) ?? cause.key)),
     draw: (sheet) => drawMap(sheet, model),
   }
 }
 
-const narrowest = { closed: 108, card: 124 }
+const widest = { closed: 140, card: 260 }
 const widthChoices: readonly Omit<Widths, "open">[] = [
-  { closed: 140, card: 260 },
+  widest,
   { closed: 126, card: 205 },
   { closed: 114, card: 155 },
-  narrowest,
+  { closed: 108, card: 124 },
 ]
 /** A narrower pane is as likely to suit a map from the top. */
 const landscapeWidthMin = 700
@@ -53,6 +54,20 @@ const openWidthMin = 440
 function effortAt({ density, pane }: Sheet): Effort {
   if (density.level === level.packed) return "wrapped"
   return density.level > level.tight || pane.width < landscapeWidthMin ? "turned" : "plain"
+}
+
+/** The closed cards that no line leads to or from. */
+function looseIn({ nodes, graph: { links } }: MapModel): ReadonlySet<string> {
+  const linked = new Set(links.flatMap(({ from, to }) => [from, to]))
+  return new Set(nodes.flatMap(({ id, type }) => (type === "closed" && !linked.has(id) ? id : [])))
+}
+
+type Blocks = readonly (readonly [id: string, block: Block])[]
+
+/** Loose cards are packed in rows. With one width, they form a grid. */
+function withLooseOnesEven(blocks: Blocks, loose: ReadonlySet<string>): Blocks {
+  const width = Math.max(...blocks.flatMap(([id, block]) => (loose.has(id) ? block.width : [])))
+  return blocks.map(([id, block]) => [id, loose.has(id) ? { ...block, width } : block])
 }
 
 function drawMap(sheet: Sheet, model: MapModel): Drawing {
@@ -75,17 +90,16 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   const titleOf = (area: string): Card | undefined => (area === "" ? undefined : areaTitle(sheet, model, area))
   const gaps = [density.level < level.dense ? 44 : 34, 84] as const
   const entrances = model.entrances.map((node) => [node.id, entranceBlock(sheet, node)] as const)
+  const loose = looseIn(model)
   const blockAt = (choice: Omit<Widths, "open">): Block => {
     const widths = {
       ...choice,
       open: isLookingInside && !model.facts.openPod ? Math.max(openWidthMin, room.width / 2) : room.width,
     }
-    const blocks = new Map([
-      ...entrances,
-      ...model.nodes.map(
-        (node) => [node.id, blockOf(sheet, model, node, widths, isLookingInside ? "wrapped" : effort)] as const,
-      ),
-    ])
+    const cards = model.nodes.map(
+      (node) => [node.id, blockOf(sheet, model, node, widths, isLookingInside ? "wrapped" : effort)] as const,
+    )
+    const blocks = new Map([...entrances, ...withLooseOnesEven(cards, loose)])
     return arranged(
       sheet,
       model.graph,
@@ -100,7 +114,7 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   // Finding the order is the costly part. An attempt that does not fit is dropped, unless it is the last.
   if (!fits(block, room) && density.level < level.packed) return { ...size, wires: [] }
   const drawing = { ...size, wires: whole.place({ ...whole, x: margin, y: margin }, undefined) }
-  const widths = { ...narrowest, open: room.width }
+  const widths = { ...widest, open: room.width }
   const asides = model.asides.map((node) => blockOf(sheet, model, node, widths, effort))
   return asides.reduce((before, aside) => withAside(sheet, before, aside), drawing)
 }

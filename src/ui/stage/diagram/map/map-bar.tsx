@@ -12,7 +12,7 @@ import { AddCall } from "./add-call.tsx"
 import { ChosenCall } from "./chosen-call.tsx"
 import { withoutPrefix, type MapModel } from "./model.ts"
 import { mapText } from "./text.ts"
-import { faultSentence } from "./fault-text.ts"
+import { faultSentence, otherFaultsText } from "./fault-text.ts"
 
 interface Props {
   readonly model: MapModel
@@ -88,16 +88,13 @@ interface CauseProps {
 function Cause({ cause, faults, deadEnd }: CauseProps): ReactNode {
   const [canAsk, seesGates, showsPaths] = [useCan("askWhy"), useCan("seeGates"), useCanShowPaths()]
   const hasPath = cause.reachesVisitors === true && seesGates && showsPaths
-  const others = faults.filter(({ role }) => role !== "affected").length - 1
+  const others = otherFaultsText(faults)
   return (
     <p data-testid="map-cause">
       <span className="font-medium" data-spoken-changes>
         {faultSentence(cause, cause.reachesVisitors)}
       </span>{" "}
-      {others > 0 && <span className="text-muted">{mapText("moreFaults", { count: others })} </span>}
-      {deadEnd && !cause.reachesVisitors && (
-        <span className="text-muted">{mapText("hint>deadEnd", { name: deadEnd })} </span>
-      )}
+      {others && <span className="text-muted">{others} </span>}
       {cause.field && (
         <span className="mr-1">
           <FieldLink key={JSON.stringify(cause.field)} field={cause.field} />{" "}
@@ -112,6 +109,9 @@ function Cause({ cause, faults, deadEnd }: CauseProps): ReactNode {
         >
           {mapText("why")}
         </button>
+      )}
+      {deadEnd && !cause.reachesVisitors && (
+        <span className="text-muted"> {mapText("hint>deadEnd", { name: deadEnd })}</span>
       )}
     </p>
   )
@@ -133,7 +133,8 @@ function uncalledIn({ facts: { system }, graph, units, prefix, collectors }: Map
 
 /** An exposed stand-in without calls, in a system that has some. Its addresses are probably built into its image. */
 function deadEndIn({ facts: { system }, graph, entrances }: MapModel): string | undefined {
-  const entered = graph.links.filter(({ from }) => entrances.some(({ id }) => id === from)).map(({ to }) => to)
+  const used = entrances.some(({ source }) => source) ? entrances.filter(({ source }) => source) : entrances
+  const entered = graph.links.filter(({ from }) => used.some(({ id }) => id === from)).map(({ to }) => to)
   const callsNothing = (card: string): boolean =>
     !graph.links.some(({ from }) => from === card) &&
     system.workloads.some(({ key, editable }) => key === card && editable.length > 0)

@@ -12,15 +12,12 @@ export interface MapModel extends Nodes {
   readonly facts: MapFacts
   readonly entrances: readonly EntranceNode[]
   readonly graph: Graph
-  /** The cards that are there only while they fail, as that of CoreDNS. They are not in the graph, so that they move no other. */
-  readonly asides: readonly MapNode[]
   readonly insides: ReadonlyMap<string, Inside>
   readonly collectors: ReadonlyMap<string, number>
   /** What nearly all names of workloads begin with, such as that of a Helm release. */
   readonly prefix: string
 }
 
-const dnsService = "services/kube-system/kube-dns"
 const prefixedMin = 3
 /** A chart's subcharts often have other names, which must not make all the rest long. */
 const prefixedShare = 0.8
@@ -48,16 +45,14 @@ export function modelOf(facts: MapFacts): MapModel {
   // Stores come last. In a lesson on permissions, the accounts come first.
   const isAboutAccounts = isSubject(facts.display, "rbac")
   const rankOf = ({ id, type }: MapNode): number => (isAboutAccounts && type === "object" ? -1 : Number(stores.has(id)))
-  const links = arrowsOf(facts, map, entrances)
-  const isAside = ({ id, type, area }: MapNode): boolean =>
-    type === "object" && id === dnsService && !area && !links.some(({ from, to }) => from === id || to === id)
-  const ranked = map.nodes.filter((node) => !isAside(node)).toSorted((a, b) => rankOf(a) - rankOf(b))
   return {
     ...map,
     facts,
     entrances,
-    graph: { nodes: [...entrances, ...ranked], links },
-    asides: map.nodes.filter(isAside),
+    graph: {
+      nodes: [...entrances, ...map.nodes.toSorted((a, b) => rankOf(a) - rankOf(b))],
+      links: arrowsOf(facts, map, entrances),
+    },
     insides: new Map(
       map.nodes.flatMap((node) => (node.type === "open" ? [[node.id, insideOf(facts, node.unit, node.chains)]] : [])),
     ),

@@ -66,7 +66,7 @@ function briefOfUnit(
     },
     name: withoutPrefix(object.name, prefix),
     icons: present<IconName>(services.some(({ isExposed }) => isExposed) && "internet", isStore && "etcd"),
-    lead: leadOf(sheet, appearance),
+    lead: leadOf(sheet, appearance, fault),
     words: fault ? faultWords(fault) : [...notes, ...usualWords(sheet, appearance)],
     role: roleOf(facts, fault),
     isDashed: object.look === "terminating",
@@ -96,7 +96,7 @@ const knownBriefs = derived<MapModel, Map<string, Brief>>(() => new Map())
 export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
   const { facts } = model
   const { id } = node
-  const fault = facts.system.faults.find(({ key }) => model.nodeOf.get(key) === id)
+  const fault = facts.system.faults.find(({ key }) => (model.nodeOf.get(key) ?? key) === id)
   const brief = (content: Brief): Block => briefBlock(sheet, content, widths.closed)
   switch (node.type) {
     case "closed": {

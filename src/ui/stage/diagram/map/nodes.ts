@@ -5,6 +5,7 @@ import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { apiServerService } from "../cluster/membership.ts"
 import type { GraphNode } from "../layered/graph.ts"
 import { chainsOf, isOwner, type Chain } from "./attachments.ts"
+import { backgroundOf } from "./background.ts"
 import type { MapFacts } from "./facts.ts"
 import { isNamedKey, isShown, startsOpen, unitsOf, type Unit } from "./units.ts"
 
@@ -20,6 +21,8 @@ export type MapNode = GraphNode &
 
 export interface Nodes {
   readonly nodes: readonly MapNode[]
+  /** The cards of the background that are the cause of a failure. They are not in the graph, so they move no other. */
+  readonly asides: readonly MapNode[]
   readonly units: readonly Unit[]
   /** By the key of each object that is drawn or stands in a closed card, the ID of its node. */
   readonly nodeOf: ReadonlyMap<string, string>
@@ -72,9 +75,11 @@ function missingServices({ graph, system: { calls, faults } }: MapFacts): readon
 }
 
 export function nodesOf(facts: MapFacts): Nodes {
-  const units = unitsOf(facts)
-  const isDetailed = startsOpen(facts, units)
-  const unitOf = new Map(units.flatMap((unit) => partsOf(unit).map(({ key }) => [key, unit.key] as const)))
+  const all = unitsOf(facts)
+  const isDetailed = startsOpen(facts, all)
+  const isBackground = backgroundOf(facts, all, isDetailed)
+  const units = all.filter(({ object }) => !isBackground(object))
+  const unitOf = new Map(all.flatMap((unit) => partsOf(unit).map(({ key }) => [key, unit.key] as const)))
   const chains = chainsOf(facts, unitOf)
   const open = openUnits(facts, units, chains)
   const openUsers = ({ users }: Chain): readonly string[] => [...users].filter((key) => open.has(key))
@@ -82,7 +87,11 @@ export function nodesOf(facts: MapFacts): Nodes {
   const isBeside = (chain: Chain): boolean =>
     openUsers(chain).length > 1 ||
     (chain.users.size === 0 && (isDetailed || chain.objects.some(({ key }) => isNamedKey(facts, key))))
-  const others = [...objectsBefore(facts, unitOf), ...chains.filter(isBeside).flatMap(({ objects }) => objects)]
+  const before = objectsBefore(facts, unitOf)
+  const others = [
+    ...before.filter((object) => !isBackground(object)),
+    ...chains.filter(isBeside).flatMap(({ objects }) => objects),
+  ]
   const missing = missingServices(facts)
 
   const byNamespace = groupBy(units, ({ object }) => object.namespace)
@@ -115,8 +124,14 @@ export function nodesOf(facts: MapFacts): Nodes {
       : [],
   )
   const nodeIn = (namespace: string, own: string): string => (isFolded(namespace) ? namespaceId(namespace) : own)
+  const isAside = (object: GraphObject): boolean =>
+    isBackground(object) && facts.system.faults.some(({ key, role }) => key === object.key && role !== "affected")
   return {
     nodes,
+    asides: [
+      ...all.filter(({ object }) => isAside(object)).map((unit): MapNode => ({ type: "closed", id: unit.key, unit })),
+      ...before.filter(isAside).map((object): MapNode => ({ type: "object", id: object.key, object })),
+    ],
     units,
     isDetailed,
     isGrouped,

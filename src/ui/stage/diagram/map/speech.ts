@@ -22,7 +22,8 @@ export function spokenOf(key: string, system: SystemMap): string {
     (each) => each.isExposed && each.key !== key && cardOfStop(each.key, backends) === key,
   )
   const callers = calls.filter(({ to = "", kind }) => cardOfStop(to, backends) === key && kind !== "unused")
-  const own = calls.filter(({ from }) => from === key)
+  const made = calls.filter(({ from }) => from === key)
+  const own = made.filter((call) => call.failure ?? !made.some(({ to, failure }) => failure && to === call.to))
   return sentences(
     fault && fault.role !== "affected" && faultSentence(fault),
     exposure && mapText("spoken>exposed", { type: exposure.type }),
