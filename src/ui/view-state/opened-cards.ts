@@ -10,7 +10,11 @@ interface OpenedCards {
   readonly chosenCall: string | undefined
 }
 
-const openedCards = createStore<OpenedCards>()(() => ({ toggled: new Map(), inside: undefined, chosenCall: undefined }))
+export const openedCards = createStore<OpenedCards>()(() => ({
+  toggled: new Map(),
+  inside: undefined,
+  chosenCall: undefined,
+}))
 
 export const useOpenedCards = <T>(select: (state: OpenedCards) => T): T => useStore(openedCards, select)
 

@@ -16,7 +16,7 @@ const paintedMax = 100
 /** The diagram as text: the cards that it has drawn, each under the heading of its group. */
 export function Outline(): ReactNode {
   const t = useText()
-  const { boxes, painted } = useStore(drawn)
+  const { boxes, painted, summary } = useStore(drawn)
   const cards = boxes.filter((box) => isCard(box) || (box.subject === undefined && wordsOf(box) !== ""))
   const isHeading = ({ id, parent }: Box): boolean => parent === groupId(id)
   const groups = new Set(cards.filter(isHeading).map(({ parent }) => parent))
@@ -36,6 +36,7 @@ export function Outline(): ReactNode {
           {t("outline>showCluster")}
         </Button>
       )}
+      {summary && <p className="mb-1.5 px-1 font-medium">{summary}</p>}
       <ul className="grid gap-1.5">
         {cards
           .filter((box) => !isMember(box))

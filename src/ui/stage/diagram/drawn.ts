@@ -17,17 +17,23 @@ export interface Drawn {
   readonly boxes: readonly Box[]
   /** The Pods of a large cluster. */
   readonly painted: Painted | undefined
+  /** What the picture as a whole says, such as the cause of a failure. */
+  readonly summary?: string | undefined
 }
 
-const nothing: Drawn = { boxes: [], painted: undefined }
+const nothing: Drawn = { boxes: [], painted: undefined, summary: undefined }
 
 export const drawn = createStore<Drawn>()(() => nothing)
 
 /** Publishes a canvas's cards while it is mounted. Without `boxes`, it publishes nothing. */
-export function usePublishDrawn(boxes: readonly Box[] | undefined, painted: Painted | undefined): void {
+export function usePublishDrawn({
+  boxes,
+  painted,
+  summary,
+}: Omit<Drawn, "boxes"> & { readonly boxes: readonly Box[] | undefined }): void {
   useEffect(() => {
-    if (boxes) drawn.setState({ boxes, painted })
-  }, [boxes, painted])
+    if (boxes) drawn.setState({ boxes, painted, summary })
+  }, [boxes, painted, summary])
   const isPublishing = boxes !== undefined
   useEffect(() => (isPublishing ? () => drawn.setState(nothing) : undefined), [isPublishing])
 }

@@ -7,10 +7,12 @@ import { currentScreen } from "../../navigation/navigate.ts"
 import { hidesCluster } from "../../navigation/screen.ts"
 import { announce } from "../../platform/announce.ts"
 import { diagramView } from "../../view-state/diagram-view.ts"
+import { openedCards } from "../../view-state/opened-cards.ts"
 import { settings } from "../../view-state/settings.ts"
 import { speechText as t } from "../../widgets/speech-text.ts"
 import { currentDisplay } from "../diagram/direction.ts"
 import { drawn, isCard } from "../diagram/drawn.ts"
+import { present } from "../diagram/layout/content.ts"
 import { idsNamed } from "../diagram/named.ts"
 import { sentences } from "../diagram/scene.ts"
 import { isInBackground, isReplaying, isSettingUp } from "./attention.ts"
@@ -54,7 +56,8 @@ const viewKey = (): string => {
   // Unlike the view of an empty cluster, one that is still loading gets cards that are not new.
   const isLoading = boxes.length === 0 && (world.getState().diagram.graph?.objects.some(({ pod }) => pod) ?? true)
   const filters = [hiddenNamespaces, parts, include, exclude]
-  return JSON.stringify([view, view === "pod" && selection, filters, isLarge, isLoading])
+  const { toggled, inside } = openedCards.getState()
+  return JSON.stringify([view, view === "pod" && selection, [...toggled], inside, filters, isLarge, isLoading])
 }
 
 function currentPicture({ diagram }: World): Picture {
@@ -192,7 +195,7 @@ class Narrator {
     const { sites, notes, picture } = this.#now
     const alerts = describeAlerts(world.getState())
     const cards = picture.size > 0 ? describeCards(picture) : alerts.length > 0 ? [] : [t("noCards")]
-    this.#answer([...describeSites(sites), ...alerts, ...notes, ...cards])
+    this.#answer([...describeSites(sites), ...present(drawn.getState().summary), ...alerts, ...notes, ...cards])
   }
 
   #answer(all: readonly string[]): void {

@@ -64,7 +64,7 @@ beforeEach(() => {
   settings.setState({ narration: "all", screenReader: true })
   diagramView.setState({ view: "cluster" })
   setDirection("lesson", undefined)
-  drawn.setState({ painted: undefined })
+  drawn.setState({ painted: undefined, summary: undefined })
   draw("A is on.")
   spokenWithin(60)
 })
@@ -256,6 +256,11 @@ describe("on request, the narrator", () => {
     expect(answerTo(describeCluster)).toBe(
       `${down} No alert is firing. A is on. In a cluster of this size, single Pods are not narrated. The simulation is paused.`,
     )
+  })
+
+  test("gives the map's sentence before its cards", () => {
+    drawn.setState({ summary: "db is scaled to 0." })
+    expect(answerTo(describeCluster)).toBe("db is scaled to 0. A is on.")
   })
 
   test.each([

@@ -19,8 +19,11 @@ export interface CallStop {
   readonly policies?: string
 }
 
-const namedService = ({ stated, to = "" }: FoundCall, { ctx }: System): Service | undefined =>
-  serviceAt(ctx, stated ? (stated.service ? serviceKeyOf(stated.service) : "") : to)
+/** A call that was seen may have gone straight to a Pod. */
+function namedService({ stated, to = "" }: FoundCall, { ctx }: System): Service | undefined {
+  const key = stated ? stated.service && serviceKeyOf(stated.service) : to
+  return key?.startsWith("services/") ? serviceAt(ctx, key) : undefined
+}
 
 function gatesOf(call: FoundCall, system: System): readonly Gate[] {
   const { client, stated } = call

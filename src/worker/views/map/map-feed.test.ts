@@ -219,6 +219,18 @@ describe("a healthy system @slow", () => {
     ])
   })
 
+  test("has no failure in a call that goes straight to a Pod", () => {
+    const address = "$(kubectl get pods -l app=films -o jsonpath='{.items[0].status.podIP}')"
+    const watcher = after([
+      `kubectl create deployment probe --image=busybox:1.37 -- sh -c "while true; do wget -qO- \\$0:8080; sleep 1; done" ${address}`,
+    ])
+    const { calls, faults } = watcher.after(5).system
+    expect(calls.filter(({ kind }) => kind === "seen")).toEqual([
+      expect.objectContaining({ to: "deployments/default/films" }),
+    ])
+    expect([calls.filter(({ failure }) => failure), faults]).toEqual([[], []])
+  })
+
   test("has no fault in any frame, also during a rollout", () => {
     const watcher = after([])
     watcher.sendVisitors(entrance, 2)

@@ -133,7 +133,7 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
     return { x: (geometry.width - size.width) / 2, y: (geometry.height - size.height) / 2, ...size }
   }, [geometry, paneWidth, paneHeight])
   const painted = useMemo(() => paintedOf?.(layout), [paintedOf, layout])
-  usePublishDrawn(isReadOnly ? undefined : layout.boxes, painted)
+  usePublishDrawn({ boxes: isReadOnly ? undefined : layout.boxes, painted, summary: subject.summary })
 
   const idsOf = useCallback(
     (key: string) => idsNamed(key, [...geometry.rects.keys()], world.getState().hosts),

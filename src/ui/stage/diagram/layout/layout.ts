@@ -27,6 +27,8 @@ export interface Subject {
   readonly scales?: readonly Scale[]
   /** The cards that the camera shows where the view does not fit, the most important first. */
   readonly keptInView?: readonly string[]
+  /** What the narrator and the Outline say before the cards. */
+  readonly summary?: string | undefined
   /** Whether its cards are read in the order in which it places them, and not from the top left. */
   readonly isPlacedInOrder?: boolean
   /** The view is enlarged only while it keeps this width. */

@@ -94,9 +94,11 @@ export function leadOf(sheet: Sheet, { object }: Appearance, fault: CardFault | 
 
 /** What a workload's card says while nothing is wrong with it, or while causes are hidden. */
 export function usualWords({ t }: Sheet, { object }: Appearance): readonly string[] {
-  const { wanted, slots, count, look } = object
+  const { kind, wanted, slots, count, look } = object
   if (look === "terminating") return [t("status>terminating")]
   if (wanted === 0 && !slots?.length) return [mapText("state>scaledToZero")]
+  // Its status is its schedule, which needs a label.
+  if (kind === "CronJob") return [`${kind} ${factText(t, object.status)}`, kind]
   if (wanted === undefined || !slots) return present(factText(t, object.status), count)
   const ready = slots.filter((slot) => slot.look === "ready").length
   if (slots.length > wanted) return [mapText("state>updating")]

@@ -6,8 +6,10 @@ import { present, type Card } from "../layout/content.ts"
 import { level, type Scale } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { sentences } from "../scene.ts"
 import { withAside } from "./aside.ts"
 import { entranceBlock } from "./entrance-card.ts"
+import { faultSentence, otherFaultsText } from "./fault-text.ts"
 import type { MapModel } from "./model.ts"
 import { areaTitle, blockOf } from "./node-blocks.ts"
 import type { Widths } from "./open-card.ts"
@@ -27,6 +29,7 @@ export function mapSubject(model: MapModel): Subject {
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
     scales,
+    summary: cause && sentences(faultSentence(cause, cause.reachesVisitors), otherFaultsText(facts.system.faults)),
     isPlacedInOrder: true,
     key: [...insides.keys(), facts.openPod?.object.key].join(),
     comfortableWidth: () => 700,
