@@ -1,7 +1,7 @@
 // The calls that a Pod's configuration names.
 import { callerOf } from "../../../core/api/calls/caller.ts"
 import { callsIn } from "../../../core/api/calls/calls.ts"
-import type { Call, Origin, ServiceName } from "../../../core/api/calls/contract.ts"
+import type { Call, Caller, Origin, ServiceName } from "../../../core/api/calls/contract.ts"
 import { directoryOf, type Directory } from "../../../core/api/calls/directory.ts"
 import { serviceNamedBy } from "../../../core/api/calls/service-names.ts"
 import { namesHost } from "../../../core/api/calls/setting-names.ts"
@@ -10,6 +10,7 @@ import type { Container, Pod } from "../../../core/api/kinds/core/pod/types.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { derived } from "../../../core/base/memo.ts"
 import { standIn } from "../../../machine/containers/images/index.ts"
+import { commonVariables } from "../../../machine/containers/images/teaching-settings.ts"
 import { fieldOf, type Field } from "../evidence.ts"
 import type { DiagnosisContext } from "../rule.ts"
 import { specField } from "./pod-case.ts"
@@ -43,6 +44,13 @@ export function isStandIn({ status }: Pod, { name, image = "" }: Container): boo
   return own?.imageID ? runsStandIn(own) : standIn(image)
 }
 
+/** A simulated program ignores ORRERY_CALLS. The demo server also ignores every address that is not in its own variable. */
+function asSimulated(caller: Caller): Caller {
+  const [variable] = commonVariables.calls
+  const listed = caller.addresses.filter(({ origin }) => origin.name === variable)
+  return { ...caller, stated: [], addresses: listed.length > 0 ? listed : caller.addresses }
+}
+
 /** The calls of a Pod's containers. A stand-in that runs keeps the addresses that it started with. */
 export function callsOfPod(pod: Pod, ctx: ClusterSnapshot): readonly ContainerCall[] {
   if (!hasUpstreams(pod.metadata.namespace)) return []
@@ -50,7 +58,7 @@ export function callsOfPod(pod: Pod, ctx: ClusterSnapshot): readonly ContainerCa
     const caller = ctx.runtime?.caller(pod, container.name) ?? callerOf(pod, container, ctx)
     if (caller.addresses.length + caller.stated.length === 0) return []
     const isByStandIn = isStandIn(pod, container)
-    const calls = callsIn(directoryAt(ctx))(isByStandIn ? caller : { ...caller, stated: [] })
+    const calls = callsIn(directoryAt(ctx))(isByStandIn ? caller : asSimulated(caller))
     return calls.map((call) => ({ ...call, container: container.name, isByStandIn }))
   })
 }

@@ -29,7 +29,7 @@ export function StandInRemarks({ view }: { readonly view: PodView | ResourceView
           {t("inspector>standIn", standIn)}
         </Remark>
       ))}
-      {typeof problem === "object" && problem.say === "notFoundBesideStandIn" && (
+      {typeof problem === "object" && problem.say === "notFoundAmongStandIns" && (
         <Remark topic="images#stand-ins">{factText(t, problem)}.</Remark>
       )}
     </>

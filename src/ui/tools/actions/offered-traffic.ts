@@ -1,7 +1,7 @@
 import type { ResourceView } from "../../../worker/protocol/protocol.ts"
 import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
 
-const dns = "services/kube-system/kube-dns"
+export const dnsService = "services/kube-system/kube-dns"
 
 /** The requests are HTTP, which a database would not answer. */
 const webPort = /^[\d.]+:(80|3000|5000|8\d{3})\b/
@@ -41,7 +41,11 @@ export function targetOf(
   const external = /, external ([\d.]+)$/.exec(summary)?.[1]
   if (external !== undefined) return `${external}:${port}`
   const called =
-    resources.get(dns) || address === undefined ? (namespace === "default" ? name : `${name}.${namespace}`) : address
+    resources.get(dnsService) || address === undefined
+      ? namespace === "default"
+        ? name
+        : `${name}.${namespace}`
+      : address
   return port === "80" && called !== address ? called : `${called}:${port}`
 }
 

@@ -1,7 +1,14 @@
 import * as Dropdown from "@radix-ui/react-dropdown-menu"
 import { History, Keyboard, Link2, Plus, Search, ToggleLeft } from "lucide-react"
 import type { ReactNode } from "react"
-import { openCommands, openShell, openTerminal, terminalTabs } from "../../cluster/engine/terminal-tabs.ts"
+import {
+  openCommands,
+  openShell,
+  shellsMax,
+  useTerminalTabs,
+  openTerminal,
+  terminalTabs,
+} from "../../cluster/engine/terminal-tabs.ts"
 import { isLive } from "../../platform/is-live.ts"
 import { setSelection, settings, useSettings, setPreference } from "../../view-state/settings.ts"
 import { useText } from "../../widgets/text.ts"
@@ -82,12 +89,13 @@ interface Props extends MenuProps {
 export function OptionsMenu({ screen, onFind, ...props }: Props): ReactNode {
   const t = useText()
   const state = useSettings((all) => all)
+  const newShell = useTerminalTabs(({ tabs }) => tabs.length > shellsMax) ? [] : [newShellAction(t)]
   const find = onFind
     ? [{ id: "terminal-search", icon: Search, name: t("terminal>find"), press: "Ctrl F", run: onFind }]
     : []
   return (
     <Menu {...props} className="w-80 max-w-[calc(100vw-16px)]">
-      <MenuItems actions={[newShellAction(t), ...find, commandsAction(t)]} />
+      <MenuItems actions={[...newShell, ...find, commandsAction(t)]} />
       {screen && (
         <Submenu id="terminal-objects" icon={Link2} name={t("terminal>objects")}>
           <Objects screen={screen} />

@@ -35,12 +35,14 @@ function workloadsBehind(service: Service, { workloads, directory, drawn, before
   const selectsPod = ({ pods }: Workload): boolean =>
     selector.length > 0 && pods.some(({ metadata }) => matches(selector, metadata.labels))
   const selected = neighbours.filter((each) => each.services.includes(service) || selectsPod(each))
-  // A Service stays with its workload until it works for another.
-  const [key, card] = [serviceKeyOf(service.metadata), drawn.get(serviceKeyOf(service.metadata))]
+  // A wrong selector, such as that of the database on the Service of the API, must not move the Service to another card.
+  // A deliberate switch, as from blue to green, shows once the Service works there or the old Pods have gone.
+  const key = serviceKeyOf(service.metadata)
+  const card = drawn.get(key)
   const former = neighbours.filter((each) => before[key]?.includes(each.key))
-  const hasNoUse =
-    selected.length === 0 || (card && isBrokenService(card) && selected.every(({ pods }) => pods.some(isServing)))
-  if (former.length === 1 && hasNoUse && !selected.some((each) => former.includes(each))) return former
+  const isUp = ({ pods }: Workload): boolean => pods.some(isServing)
+  const isMistaken = selected.length === 0 || (card && isBrokenService(card) && [...selected, ...former].every(isUp))
+  if (former.length === 1 && isMistaken && !selected.some((each) => former.includes(each))) return former
   if (selected.length > 0) return selected
   const namesake = neighbours.find(({ object }) => object.metadata.name === name)
   if (namesake) return [namesake]

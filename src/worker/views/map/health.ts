@@ -9,7 +9,7 @@ import { arrowId, type MapCall, type SystemMap, type CardFault } from "../../pro
 import type { Failing } from "./call-meter.ts"
 import { stopOf, stopOnOtherNode, faultOfEntrance, type CallStop } from "./call-stops.ts"
 import type { FoundCall } from "./manifest-calls.ts"
-import { hasNoEndpoints, faultOfCallee, faultOfWorkload, faultsOfOthers } from "./own-faults.ts"
+import { hasNoEndpoints, faultOfCallee, faultOfWorkload, faultsOfOthers, faultsOfProxies } from "./own-faults.ts"
 import type { System } from "./system.ts"
 
 export interface Health extends Pick<SystemMap, "faults" | "failingSources"> {
@@ -119,7 +119,7 @@ export function healthOf(calls: readonly FoundCall[], system: System, evidence: 
   const waitsForCallee = (key: string): boolean =>
     needed.some(({ call }) => call.from === key && (call.kind === "start" || !call.stated?.isByStandIn))
   for (const { key } of system.workloads) if (!waitsForCallee(key)) add(faultOfWorkload(key, system))
-  for (const fault of faultsOfOthers(system)) add(fault)
+  for (const fault of [...faultsOfOthers(system), ...faultsOfProxies(system)]) add(fault)
   for (const { to, failure } of sources)
     if (evidence.withGates && failure === "silence") add(faultOfEntrance(to, system))
   for (const { call, stop } of needed) {

@@ -68,18 +68,10 @@ function meantBy(named: ServiceName, caller: Workload, { ctx, workloads, service
   return own && serviceKeyOf(own.metadata)
 }
 
-function isToSidecar(
-  { container, targets: [{ host, port }] }: ContainerCall,
-  { template: { spec } }: Workload,
-): boolean {
-  const others = [
-    ...(spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy),
-    ...spec.containers,
-  ].filter(({ name }) => name !== container)
-  // A proxy often declares no port.
-  return (
-    isLoopback(host) && others.some(({ ports }) => ports?.some(({ containerPort }) => containerPort === port) ?? true)
-  )
+/** Whether another container answers a call to localhost. */
+function isToSidecar({ targets: [{ host, port }] }: ContainerCall, caller: Workload, { ctx }: System): boolean {
+  const pod = isLoopback(host) ? clientOf(caller) : undefined
+  return pod !== undefined && ctx.runtime?.listeningPorts(pod, "TCP")?.includes(port) === true
 }
 
 function targetOf(call: ContainerCall, kind: CallKind, caller: Workload, system: System): string | undefined {
@@ -87,7 +79,7 @@ function targetOf(call: ContainerCall, kind: CallKind, caller: Workload, system:
   const named = call.service ?? { name: call.targets[0].host, namespace: caller.object.metadata.namespace ?? "" }
   const key = serviceKeyOf(named)
   if (system.index.all.has(key)) return key
-  if (kind === "outside" || kind === "unused" || isToSidecar(call, caller)) return undefined
+  if (kind === "outside" || kind === "unused" || isToSidecar(call, caller, system)) return undefined
   const before = call.replaces && serviceKeyOf(call.replaces)
   return meantBy(named, caller, system) ?? (before && system.index.all.has(before) ? before : key)
 }

@@ -231,6 +231,14 @@ describe("a healthy system @slow", () => {
     expect([calls.filter(({ failure }) => failure), faults]).toEqual([[], []])
   })
 
+  test("has only the calls that the demo server is told to make", () => {
+    const env = { FILMS_ADDR: "films:80", SEATS_ADDR: "seats:80", HELP_ADDR: "help:80", CALLS: "http://$(FILMS_ADDR)/" }
+    const server = objectsOfWorkload({ name: "demo", image: "orrery.dev/server:2", port: 8080, env })
+    const { calls, faults } = after(server, {}, 15).look().system
+    expect(calls.flatMap(({ from, to }) => (baseName(from) === "demo" ? to : []))).toEqual(["services/default/films"])
+    expect(faults).toEqual([])
+  })
+
   test("has no fault in any frame, also during a rollout", () => {
     const watcher = after([])
     watcher.sendVisitors(entrance, 2)
@@ -383,6 +391,19 @@ describe("a fault @slow", () => {
     const worker = objectsOfWorkload({ name: "archive", env: { QUEUE_URL: "amqp://queue" }, port: 8080 })
     const { faults } = visited(after([...worker, "kubectl delete service queue"], {}, 20)).system
     expect(faults[0]).toMatchObject({ say: "noService", about: { caller: "bookings" } })
+  })
+
+  test("in an Ingress controller without Pods is on that controller", () => {
+    const watcher = after(
+      ["kubectl apply -f /opt/addons/ingress-nginx.yaml", "kubectl create ingress shop --class=nginx --rule=/*=web:80"],
+      {},
+      90,
+    )
+    expect(watcher.look().system.faults).toEqual([])
+    const controller = "daemonset ingress-nginx-controller -n ingress-nginx"
+    perform(watcher.cluster, [patch(controller, "/spec/template/spec/nodeSelector", { pool: "edge" })])
+    watcher.cluster.run(seconds(60))
+    expect(marksOf(watcher.look().system).causes).toEqual(["ingress-nginx-controller scaledToZero"])
   })
 
   test("in the visitors' own address blames no card", () => {

@@ -3,7 +3,7 @@ import { baseName } from "../../../core/base/base-name.ts"
 import { fieldOf } from "../../../teaching/diagnosis/evidence.ts"
 import { dnsService } from "../../../teaching/diagnosis/facts/pods.ts"
 import type { GraphObject } from "../../protocol/diagram.ts"
-import type { CardFault } from "../../protocol/map.ts"
+import { proxiesIn, type CardFault } from "../../protocol/map.ts"
 import { serviceKeyOf } from "../calls/workloads.ts"
 import { hasHadWorkload, isBrokenService } from "./backends.ts"
 import type { System } from "./system.ts"
@@ -59,6 +59,7 @@ export function faultOfWorkload(key: string, system: System): CardFault | undefi
       role: "cause",
       say: "selectsOthers",
       about: { ...about, service: name, other: baseName(other.key) },
+      detail,
       field,
     }
   return { key, role: "cause", say: "serviceBroken", about: { ...about, service: name }, detail, field }
@@ -95,3 +96,10 @@ export function faultsOfOthers({ graph, backends, ctx }: System): readonly CardF
       return { key, role: "cause", say: "broken", about: { name: `${kind} ${name}` }, detail }
     })
 }
+
+/** The proxies that take no requests. Nothing calls them, so no call would show it. */
+export const faultsOfProxies = (system: System): readonly CardFault[] =>
+  [...proxiesIn(system.graph)].flatMap((key) => {
+    const isDown = servicesOf(key, system).some((service) => hasNoEndpoints(service.key, system))
+    return (isDown && faultOfCallee(key, system)) || []
+  })

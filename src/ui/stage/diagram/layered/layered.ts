@@ -32,6 +32,8 @@ const laneWidth = 8
 /** A lane gives way less readily than a card, so that long lines stay straight. */
 const laneWeight = 2
 
+const placeName = (id: string, rank: number): string => `place of ${id} in rank ${rank}`
+
 const rankingsOf = derived<Graph, Map<string, Ranking>>(() => new Map())
 
 export function cachedRanking(graph: Graph, options: RankOptions): Ranking {
@@ -113,7 +115,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
     const ranks = orderedRanks(ranking, {
       areas,
       keepsOrder: graph.keepsOrder,
-      placeBefore: (id) => sheet.recall(`place of ${id}`),
+      placeBefore: (id, rank) => sheet.recall(placeName(id, rank)),
     })
     const strips = ranks.flatMap((rank, i) =>
       bands.map((band): Strip => {
@@ -126,7 +128,9 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
       }),
     )
     const centres = centresOf(strips, hopsOf(ranking))
-    if (!graph.keepsOrder) for (const [id, centre] of centres) sheet.remember(`place of ${id}`, centre)
+    if (!graph.keepsOrder)
+      for (const [i, rank] of ranks.entries())
+        for (const [place, { id }] of rank.entries()) sheet.remember(placeName(id, i), place)
     const subjectOf = (area: string): string => `namespace:${area}`
     for (const { area, title, firstRank, lastRank, ...band } of bands) {
       if (!title) continue

@@ -3,7 +3,7 @@
 // Two heuristics take turns. A sweep sorts each rank by the mean position of its items' neighbours in the rank before
 // ("barycentre"). Sifting then tries each item in every place of its rank, and leaves it where the fewest lines cross.
 // The sweeps alternate in direction, and the best order of all rounds is kept. The order on the screen takes part as the
-// first round, so a card changes its place only if that removes a crossing.
+// first round, so a card changes its place only if that removes a crossing. Without a new item, there is no other round.
 import type { Item, Ranking } from "./ranks.ts"
 
 interface Vertex {
@@ -125,8 +125,8 @@ export interface OrderOptions {
   readonly areas: readonly string[]
   /** Whether only lanes may move. */
   readonly keepsOrder?: boolean | undefined
-  /** Where an item stood across its rank in the previous layout. */
-  readonly placeBefore?: (id: string) => number | undefined
+  /** Where an item stood across this rank in the previous layout. */
+  readonly placeBefore?: (id: string, rank: number) => number | undefined
 }
 
 export function orderedRanks(
@@ -135,12 +135,17 @@ export function orderedRanks(
 ): readonly (readonly Item[])[] {
   if (keepsOrder) return sifted(runsOf(ranking, areas), ({ item }) => !item.node).order
   const results: Result[] = []
-  if (ranking.ranks.flat().some(({ id }) => placeBefore(id) !== undefined)) {
+  const places = new Map(
+    ranking.ranks.flatMap((rank, i) => rank.map((item) => [item, placeBefore(item.id, i)] as const)),
+  )
+  const newCount = [...places.values()].filter((place) => place === undefined).length
+  if (newCount < places.size) {
     const shown = runsOf(ranking, areas)
-    for (const run of shown.flat()) sortBy(run, ({ item }) => placeBefore(item.id))
-    results.push(sifted(shown))
+    for (const run of shown.flat()) sortBy(run, ({ item }) => places.get(item))
+    const kept = sifted(shown)
+    if (newCount === 0) return kept.order
+    results.push(kept)
   }
-  // Sweeps that began with the order on the screen could find another at every layout, and the cards would never rest.
   const ranks = runsOf(ranking, areas)
   for (let round = 0; round < roundCount && results.at(-1)?.count !== 0; round++) {
     const [runs, side]: [readonly Run[], Side] =

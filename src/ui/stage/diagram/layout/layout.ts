@@ -43,7 +43,7 @@ export interface Layout extends Drawing, Scale {
   readonly memory: Memory
   readonly key: string
   readonly load: number
-  readonly paneHeight: number
+  readonly pane: Size
 }
 
 export interface Viewport {
@@ -55,7 +55,7 @@ export interface Viewport {
 /** How much height a view that the user must pan may spend on keeping its cards in place. */
 const wasteMax = 60
 /** A pane that grows by more than this, as when the terminal closes, is laid out again. */
-const growthMax = 60
+export const growthMax = 60
 const mostCompact: Scale = { level: level.packed, zoom: 1 }
 const noMemory: Memory = new Map()
 
@@ -91,7 +91,7 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
       memory: sheet.memory,
       key,
       load,
-      paneHeight: pane.height,
+      pane,
     }
   }
   // Where nothing fits, several of the ways below end at the most compact scale.
@@ -121,8 +121,8 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
   const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
 
   const current = usable.findIndex(isCurrent)
-  if (previous?.key !== key || pane.height > previous.paneHeight + growthMax) return fresh() ?? overflowing()
-  const hasMoreSpace = load < previous.load || pane.height > previous.paneHeight
+  if (previous?.key !== key || pane.height > previous.pane.height + growthMax) return fresh() ?? overflowing()
+  const hasMoreSpace = load < previous.load || pane.height > previous.pane.height
   // Detail returns only with room to spare, so that the view does not flip while one Pod replaces another.
   const roomier = hasMoreSpace ? firstThatFits(usable.slice(0, current), 2) : undefined
   if (roomier) return roomier

@@ -37,7 +37,7 @@ function styleOfCall({ id, from, to = "", kind, failure, isDoubtful }: MapCall, 
     isBlocked: failure === "blocked",
     isStopped: failure === "stops",
   } as const
-  if (id === facts.chosenCall && !failure) return { ...common, emphasis: "strong", colour: "var(--accent)" }
+  if (id === facts.chosenCall) return { ...common, emphasis: "strong", colour: "var(--accent)" }
   if (!failure) return { ...common, emphasis: kind === "unused" || hasFault(facts) ? "faint" : undefined }
   if (kind === "optional") return { ...common, colour: affectedColour }
   const isSuspect = facts.system.faults.some(

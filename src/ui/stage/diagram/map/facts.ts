@@ -16,7 +16,7 @@ export interface MapFacts {
   /** The cards that the user has opened or closed. */
   readonly toggled: ReadonlyMap<string, boolean>
   /** Whether cards that would start open stay closed, for lack of room. */
-  readonly isFolded?: boolean
+  readonly startsClosed?: boolean
   /** The Pod whose card is open. */
   readonly openPod?: PodDetail | undefined
   readonly chosenCall?: string | undefined

@@ -22,7 +22,9 @@ export function faultSentence(
 
 /** Faults with one reason have one key, such as those of a lost node, of a policy or of a missing ServiceAccount. */
 function reasonOf({ key, about, detail }: CardFault): string {
-  const shared = about["node"] ?? about["policies"] ?? factText(translateMessage, detail)
+  const [, namespace] = key.split("/")
+  const policies = about["policies"] && `${namespace}/${about["policies"]}`
+  const shared = about["node"] ?? policies ?? factText(translateMessage, detail)
   return shared ? String(shared) : key
 }
 

@@ -19,10 +19,10 @@ import { mapSubject } from "./layout.ts"
 import { MapBar } from "./map-bar.tsx"
 import { modelOf, type MapModel } from "./model.ts"
 import { isAboutInside } from "./units.ts"
-import { LayoutReport, useFolding, type Folding } from "./use-folding.ts"
+import { LayoutReport, useClosing, type Closing } from "./use-closing.ts"
 
 /** Undefined until the engine has sent the calls. */
-function useModel(isFolded: boolean): MapModel | undefined {
+function useModel(startsClosed: boolean): MapModel | undefined {
   const graph = useGraph()
   const appearances = useAppearances(graph)
   const [visits, display, named] = [useVisits(), useDisplay(), useNamedKeys()]
@@ -34,7 +34,7 @@ function useModel(isFolded: boolean): MapModel | undefined {
   const offersVisitors = useCan("changeTraffic") && isSandbox
   return useMemo(() => {
     const system = hasOnlyListed ? systemOfGraph(graph) : sent
-    const choices = { toggled, isFolded, openPod, chosenCall, offersVisitors }
+    const choices = { toggled, startsClosed, openPod, chosenCall, offersVisitors }
     return system && modelOf({ graph, appearances, visits, system, display, named, ...choices })
   }, [
     graph,
@@ -45,7 +45,7 @@ function useModel(isFolded: boolean): MapModel | undefined {
     display,
     named,
     toggled,
-    isFolded,
+    startsClosed,
     openPod,
     chosenCall,
     offersVisitors,
@@ -55,9 +55,12 @@ function useModel(isFolded: boolean): MapModel | undefined {
 /** What depends on what, and where it breaks. */
 export function MapView(): ReactNode {
   const t = useText()
-  const workloadCount = useGraph().objects.filter(({ key, workload }) => key === workload).length
-  const { isFolded, onLayout } = useFolding(workloadCount)
-  const model = useModel(isFolded)
+  const podCount = useGraph().objects.reduce(
+    (sum, { key, workload, wanted = 1 }) => sum + (key === workload ? wanted : 0),
+    0,
+  )
+  const { startsClosed, onLayout } = useClosing(podCount)
+  const model = useModel(startsClosed)
   if (!model) return null
   return model.graph.nodes.length === 0 ? (
     <Empty text={t("views>application>empty")} />
@@ -66,7 +69,7 @@ export function MapView(): ReactNode {
   )
 }
 
-interface Props extends Pick<Folding, "onLayout"> {
+interface Props extends Pick<Closing, "onLayout"> {
   readonly model: MapModel
 }
 
@@ -100,8 +103,9 @@ function SystemMap({ model, onLayout }: Props): ReactNode {
   }
   // In a lesson, open cards say their faults themselves, and need the room.
   const hasBar = !model.isDetailed || (!isLesson && units.length > 1) || facts.chosenCall !== undefined
-  const canFold =
-    model.isDetailed && units.length > 1 && !isAboutInside(facts) && facts.toggled.size === 0 && !facts.openPod
+  const isAsDefault = facts.toggled.size === 0 && !facts.openPod && !isAboutInside(facts)
+  // The words of a fault make an open card grow, and must not close it.
+  const canClose = model.isDetailed && units.length > 1 && isAsDefault && facts.system.faults.length === 0
   return (
     <div className="relative flex size-full flex-col">
       <div className="min-h-0 flex-1">
@@ -109,7 +113,7 @@ function SystemMap({ model, onLayout }: Props): ReactNode {
           {(_, layout) => (
             <>
               <JourneyLayer layout={layout} asDrawn={(itinerary) => itineraryOn(model, itinerary)} />
-              <LayoutReport report={() => onLayout(layout, canFold)} />
+              <LayoutReport report={() => onLayout(layout, canClose)} />
             </>
           )}
         </Canvas>

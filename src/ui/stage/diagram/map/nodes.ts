@@ -77,7 +77,7 @@ function missingServices({ graph, system: { calls, faults } }: MapFacts): readon
 export function nodesOf(facts: MapFacts): Nodes {
   const all = unitsOf(facts)
   const isDetailed = startsOpen(facts, all)
-  const isBackground = backgroundOf(facts, all, isDetailed)
+  const isBackground = backgroundOf(facts, isDetailed)
   const units = all.filter(({ object }) => !isBackground(object))
   const unitOf = new Map(all.flatMap((unit) => partsOf(unit).map(({ key }) => [key, unit.key] as const)))
   const chains = chainsOf(facts, unitOf)

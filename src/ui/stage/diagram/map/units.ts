@@ -60,7 +60,7 @@ export function startsOpen(facts: MapFacts, units: readonly Unit[]): boolean {
   // A Service that is called keeps the card of its deleted workload, so that the other cards stay as they are.
   const { calls, backends } = facts.system
   const emptied = new Set(calls.flatMap(({ to = "" }) => (backends[to]?.length === 0 ? to : [])))
-  return !facts.isFolded && units.length + emptied.size <= openMax.usually
+  return !facts.startsClosed && units.length + emptied.size <= openMax.usually
 }
 
 /** A plural, such as "services", names all of that kind. */
