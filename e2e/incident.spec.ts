@@ -69,6 +69,7 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await expect(page.getByTestId("verdict")).toContainText("Diagnosed")
   await expect(pane.getByTestId("incident-story")).toContainText(new RegExp(`${commit}.*image:.*fired`))
   await expect(page.getByTestId("diagram-view")).toContainText("At fault")
+  await expect(page.getByTestId("diagram-view")).toHaveAttribute("data-view", "application")
   await expect(page.getByTestId("history-strip")).toContainText(/Threshold: [\d.]+%/)
   await expect(pane.getByTestId("prevention")).toBeVisible()
   const postMortem = pane.getByTestId("post-mortem")
@@ -78,6 +79,24 @@ test("the learner reads the alert and the graphs, rolls back, reverts the commit
   await expect(page.getByTestId("branches")).toBeHidden()
   await expectAccessible(page)
 })
+
+for (const { about, scenario, view } of [
+  { about: "users' requests", scenario: "incident-c1-31", view: "application" },
+  { about: "a node", scenario: "incident-c2-98", view: "cluster" },
+])
+  test(`the last hint opens the view that suits an alert about ${about} @long`, async ({ page }) => {
+    test.slow()
+    const cluster = await EngineDriver.open(page, `/?scenario=${scenario}`)
+    const diagram = page.getByTestId("diagram-view")
+    await expect(diagram).toHaveAttribute("data-view", "metrics", { timeout: 120_000 })
+    for (const hint of [0, 1, 2, 3]) {
+      await cluster.advanceUntil(page.getByTestId(`hint-${hint}`), 10)
+      await expect(diagram).toHaveAttribute("data-view", "metrics")
+      await page.getByTestId(`hint-${hint}`).click()
+    }
+    await cluster.advanceUntil(page.getByText("The diagram now shows the whole cluster"), 1)
+    await expect(diagram).toHaveAttribute("data-view", view)
+  })
 
 test("an incident of edition 1 hides its cause, passes when repaired, and is debriefed @long", async ({ page }) => {
   test.slow()

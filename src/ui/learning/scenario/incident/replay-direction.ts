@@ -32,7 +32,7 @@ export function stagingOf(culprits: readonly Culprit[], affected: readonly strin
   const isControlPlane = card?.replace(/^nodes\//, "").startsWith("control-plane") === true
   const extra: readonly DiagramPart[] = isControlPlane ? ["control-plane"] : []
   return {
-    view: isOnMap(card ?? "") ? "application" : "cluster",
+    view: card === undefined || isOnMap(card) ? "application" : "cluster",
     card,
     direction: {
       show: ["nodes", "workloads", "services", "routes", "users", ...extra],

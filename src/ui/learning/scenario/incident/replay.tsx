@@ -7,7 +7,7 @@ import { useWorld } from "../../../cluster/engine/world.ts"
 import { useCompact } from "../../../platform/use-compact.ts"
 import { useDirectionSource } from "../../../stage/diagram/direction.ts"
 import { clearHighlight, showHighlight } from "../../../stage/diagram/highlight.ts"
-import { setHistoryRange, showView } from "../../../view-state/diagram-view.ts"
+import { setHistoryRange, showDefaultView, showView } from "../../../view-state/diagram-view.ts"
 import { showOnlyTabs } from "../../../view-state/settings.ts"
 import { ChangeCard } from "../../../widgets/change-card.tsx"
 import { useText } from "../../../widgets/text.ts"
@@ -142,5 +142,7 @@ function Stage({ diagnosis: { culprits }, beganAt, openedAt, playCount, story }:
       setHistoryRange({ type: "story" })
     }
   }, [playCount, shownView, card, story, beganAt, openedAt])
+  // The next run must not open on the view that this one's cause chose.
+  useEffect(() => () => showDefaultView(), [])
   return null
 }
