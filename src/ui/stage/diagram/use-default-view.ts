@@ -2,6 +2,7 @@ import { useEffect } from "react"
 import type { GraphObject } from "../../../worker/protocol/diagram.ts"
 import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
 import { follow } from "../../cluster/engine/connection.ts"
+import { useShowsOnlyListed } from "../../cluster/engine/policy.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { diagramView, showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
@@ -22,8 +23,10 @@ export function useMapForLargeSystems(): void {
   const isChosen = useDiagramView((state) => state.isChosen)
   const isLesson = useScreen(({ type }) => type === "lesson")
   const isDirected = useDirection(({ isPartial }) => isPartial) || isLesson
+  // A map of only the listed objects has neither arrows nor machines.
+  const hasCalls = !useShowsOnlyListed()
   const isLarge = useWorld(
-    ({ diagram }) => (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
+    ({ diagram }) => hasCalls && (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
   )
   useEffect(() => {
     if (isChosen || !(isLarge || isDirected)) return
