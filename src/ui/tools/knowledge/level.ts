@@ -23,7 +23,8 @@ export function chooseKnowledge(level: Knowledge): void {
 export function restoreKnowledge(): void {
   const { booted } = world.getState()
   const stored = tabStorage.getJson(storageKey)
-  if (!booted || !isObject(stored)) return
+  // The choice would reach the next cluster, whose run can begin at the same time, and reveal its fault.
+  if (!booted || !isObject(stored) || currentCluster.getState().isBeingReplaced) return
   const level = knowledgeLevels.find((each) => each === stored["level"])
   const isSameCluster = currentCluster.getState().id === stored["cluster"] && booted.seed === stored["seed"]
   if (!level || booted.until === undefined || !isSameCluster) return tabStorage.removeItem(storageKey)
