@@ -24,9 +24,9 @@ export function useMapForLargeSystems(): void {
   const isLesson = useScreen(({ type }) => type === "lesson")
   const isDirected = useDirection(({ isPartial }) => isPartial) || isLesson
   // A map of only the listed objects has neither arrows nor machines.
-  const hasCalls = !useShowsOnlyListed()
+  const showsCalls = !useShowsOnlyListed()
   const isLarge = useWorld(
-    ({ diagram }) => hasCalls && (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
+    ({ diagram }) => showsCalls && (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
   )
   useEffect(() => {
     if (isChosen || !(isLarge || isDirected)) return

@@ -67,7 +67,13 @@ export function stopOf(call: FoundCall, system: System): CallStop | undefined {
     if (!to.startsWith("services/")) return stop({ ...onCallee, say: "noService", field: undefined })
     const meant = system.index.all.get(to)?.metadata
     // The Service may be what is missing, so no line is named as wrong.
-    if (!meant) return stop({ ...onCaller, say: "unknownName", field: undefined })
+    if (!meant)
+      return stop({
+        ...onCaller,
+        say: "unknownName",
+        about: { ...about, namespace: to.split("/")[1] ?? "" },
+        field: undefined,
+      })
     const isNeighbour = meant.namespace === call.client?.metadata.namespace
     const name = isNeighbour ? meant.name : `${meant.name}.${meant.namespace}`
     const say = isLoopback(about.host) ? "ownPod" : stated?.replaces ? "changedName" : "wrongName"

@@ -231,6 +231,15 @@ describe("a healthy system @slow", () => {
     expect([calls.filter(({ failure }) => failure), faults]).toEqual([[], []])
   })
 
+  test("forgets the call of a single Pod that has ended", () => {
+    const watcher = after([])
+    perform(watcher.cluster, [
+      "kubectl run once --image=busybox:1.37 --restart=Never -- sh -c 'for i in 1 2 3 4 5 6; do wget -qO- $(echo ms | sed s/^/fil/); sleep 1; done'",
+    ])
+    const seen = watcher.frames(25).map(({ system }) => system.calls.filter(({ kind }) => kind === "seen").length)
+    expect([Math.max(...seen), seen.at(-1)]).toEqual([1, 0])
+  })
+
   test("has only the calls that the demo server is told to make", () => {
     const env = { FILMS_ADDR: "films:80", SEATS_ADDR: "seats:80", HELP_ADDR: "help:80", CALLS: "http://$(FILMS_ADDR)/" }
     const server = objectsOfWorkload({ name: "demo", image: "orrery.dev/server:2", port: 8080, env })

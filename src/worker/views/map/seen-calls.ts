@@ -32,8 +32,11 @@ export class SeenCalls {
     const statedIds = new Set(stated.map(({ from, to = "" }) => arrowId(from, cardOf(to))))
     return [...this.#known].flatMap(([id, { from, to, configuration }]): FoundCall | [] => {
       const caller = workloads.find(({ key }) => key === from)
-      if (caller && drawn.has(to) && configurationOf(caller) === configuration)
-        return statedIds.has(id) ? [] : { id, from, to, kind: "seen", client: clientOf(caller) }
+      const client = caller && clientOf(caller)
+      // Without a client, a call that was blocked would be drawn like one that works.
+      const hasEnded = caller?.object.kind === "Pod" && !client
+      if (caller && !hasEnded && drawn.has(to) && configurationOf(caller) === configuration)
+        return statedIds.has(id) ? [] : { id, from, to, kind: "seen", client }
       this.#known.delete(id)
       return []
     })

@@ -31,6 +31,8 @@ export function areaTitle(sheet: Sheet, { facts, isGrouped }: MapModel, name: st
   return { id, frame: "none", rows, description: mapText("namespace", { name }), disclosure: "open" }
 }
 
+const missingWords = (): readonly string[] => [mapText("state>missing"), mapText("state>missingBrief")]
+
 const roleOf = ({ system }: MapFacts, fault: CardFault | undefined): Brief["role"] =>
   fault?.role ?? (system.faults.length > 0 ? "receded" : undefined)
 
@@ -84,7 +86,7 @@ function briefOfObject(
     card: { id: key, description, selects: missing && workload, object: { name, workload: key, look } },
     name: withoutPrefix(name, prefix),
     icons: present<IconName>(facts.system.entrances.some((each) => each.key === key && each.isExposed) && "internet"),
-    words: missing ? [mapText("state>missing")] : fault ? faultWords(fault) : [kind],
+    words: missing ? missingWords() : fault ? faultWords(fault) : [kind],
     role: roleOf(facts, fault),
     isDashed: missing === true,
   }
@@ -115,7 +117,7 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
         description: mapText("spoken>missing", { name }),
         selects: facts.system.calls.find(({ to }) => to === id)?.from,
       }
-      return brief({ card, name, words: [mapText("state>missing")], role: "receded", isDashed: true })
+      return brief({ card, name, words: missingWords(), role: "receded", isDashed: true })
     }
     case "namespace": {
       const { name, units } = node
