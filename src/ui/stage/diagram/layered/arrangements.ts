@@ -1,5 +1,5 @@
 // Chooses how a graph is arranged in the room that it has.
-import { derived } from "../../../../core/base/memo.ts"
+import { derived, memoised } from "../../../../core/base/memo.ts"
 import { packed, type Block } from "../layout/block.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import type { Size } from "../rect.ts"
@@ -68,19 +68,17 @@ export function bestOf<T>(
 
 const step = 4
 
-/** The graph's parts side by side. Room that is left goes between the cards. */
-export function arranged(sheet: Sheet, graph: Graph, contents: Contents, fitting: Fitting): Block {
+/** The arrangement that fits best, with the room that is left between its cards. */
+function bestArrangement(
+  graph: Graph,
+  fitting: Fitting,
+  blockOf: (arrangement: Arrangement) => Block,
+): Arrangement | undefined {
   const { room, gaps, spacings } = fitting
-  const blockOf = (arrangement: Arrangement): Block =>
-    packed(
-      cachedComponents(graph).map((component) => layered(sheet, component, contents, arrangement)),
-      room.width,
-      arrangement.spacing + step,
-    )
-  const [tightest, block = packed([], 0, 0)] = bestOf(arrangementsOf(graph, fitting), blockOf, room) ?? []
-  if (!tightest) return block
+  const [tightest, block] = bestOf(arrangementsOf(graph, fitting), blockOf, room) ?? []
+  if (!tightest || !block) return undefined
   const limit = { width: Math.max(room.width, block.width), height: Math.max(room.height, block.height) }
-  let roomiest = { arrangement: tightest, block }
+  let roomiest = tightest
   const gapMax = tightest.isVertical ? gaps[1] * verticalGapShare : gaps[1]
   // The two grow in turn, so that neither takes all the room.
   for (let canGrow = true; canGrow;) {
@@ -89,12 +87,46 @@ export function arranged(sheet: Sheet, graph: Graph, contents: Contents, fitting
       ["gap", gapMax, 2 * step],
       ["spacing", spacings[1], step],
     ] as const) {
-      const arrangement = { ...roomiest.arrangement, [name]: roomiest.arrangement[name] + by }
+      const arrangement = { ...roomiest, [name]: roomiest[name] + by }
       const wider = arrangement[name] <= max ? blockOf(arrangement) : undefined
       if (!wider || !fits(wider, limit)) continue
-      roomiest = { arrangement, block: wider }
+      roomiest = arrangement
       canGrow = true
     }
   }
-  return roomiest.block
+  return roomiest
+}
+
+const structureOf = derived(({ nodes, links }: Graph): string =>
+  JSON.stringify([
+    nodes.map(({ id, area, isEntrance }) => [id, area, isEntrance]),
+    links.map(({ from, to, isReversed }) => [from, to, isReversed]),
+  ]),
+)
+
+/** By the structure of a graph, and then by its sizes. A change of health alters neither, so it needs no search. */
+const knownArrangements = memoised(() => new Map<string, Arrangement | undefined>(), 200, Infinity)
+const sizesMax = 200
+
+/** The graph's parts side by side. */
+export function arranged(sheet: Sheet, graph: Graph, contents: Contents, fitting: Fitting): Block {
+  const blockOf = (arrangement: Arrangement): Block =>
+    packed(
+      cachedComponents(graph).map((component) => layered(sheet, component, contents, arrangement)),
+      fitting.room.width,
+      arrangement.spacing + step,
+    )
+  const titles = [...new Set(graph.nodes.map(({ area = "" }) => area))].flatMap(
+    (area) => contents.titleOf?.(area) ?? [],
+  )
+  const sizes = JSON.stringify([
+    fitting,
+    graph.nodes.map(({ id }) => [contents.blocks.get(id)?.width, contents.blocks.get(id)?.height]),
+    titles.map((title) => [sheet.naturalWidth(title), sheet.heightOf(title, Infinity)]),
+  ])
+  const known = knownArrangements(structureOf(graph))
+  if (known.size > sizesMax) known.clear()
+  if (!known.has(sizes)) known.set(sizes, bestArrangement(graph, fitting, blockOf))
+  const arrangement = known.get(sizes)
+  return arrangement ? blockOf(arrangement) : packed([], 0, 0)
 }

@@ -129,6 +129,8 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
   const unchanged = attempt(previous, previous.memory, 0)
   if (unchanged.fits) return unchanged
   if (previous.fits) return fresh(current) ?? overflowing()
+  // A view with its own scales keeps no places free.
+  if (subject.scales && !hasMoreSpace) return unchanged
   // The places that were kept free may be all that makes the view too high.
   const compact = overflowing()
   if (compact.fits || hasMoreSpace) return fresh() ?? compact
