@@ -75,8 +75,8 @@ function measureWorker(): Measurement {
   return { value: median(later), beside: { first, "slowest later": Math.max(...later) } }
 }
 
-/** Five seconds of a healthy system, and then a store is scaled to 0. */
-const measurePage = (): Promise<Measurement> =>
+/** Five seconds of a healthy system. With `hasFault`, a store is then scaled to 0. */
+const measurePage = (hasFault: boolean): Promise<Measurement> =>
   withPage(async (page, browser, url) => {
     const cluster = await EngineDriver.open(page, url)
     await cluster.apply(JSON.stringify({ apiVersion: "v1", kind: "List", items: objectsOfSystem() }), 60)
@@ -84,6 +84,7 @@ const measurePage = (): Promise<Measurement> =>
     await page.getByTestId("map-bar").waitFor()
     await cluster.send({ type: "pace", playing: true, speed: 1 })
     return traceTasks(page, browser, url, async () => {
+      if (!hasFault) return
       const line = "kubectl scale deployment cache --replicas=0"
       await cluster.send({ type: "run", run: "fault", line, stdin: "", follow: false })
       await page.getByTestId("map-cause").getByText("Visitors get errors").waitFor({ timeout: 60_000 })
@@ -99,15 +100,18 @@ const layoutBench = (id: string, width: number, height: number): Bench => ({
   run: () => measureLayout(width, height),
 })
 
+const pageBench = (id: string, situation: string, hasFault: boolean): Bench => ({
+  id,
+  title: `Longest Orrery page task: ${situation}`,
+  unit: "ms",
+  aim: { atMost: 50 },
+  run: () => measurePage(hasFault),
+})
+
 export const map: readonly Bench[] = [
   layoutBench("map-layout", 930, 407),
   layoutBench("map-layout-projector", 1920, 960),
   { id: "map-worker", title: "The worker's map of 25 workloads and 50 calls", unit: "CPU ms", run: measureWorker },
-  {
-    id: "map-page",
-    title: "Longest Orrery page task: that map with 5 visitors a second, and a fault",
-    unit: "ms",
-    aim: { atMost: 50 },
-    run: measurePage,
-  },
+  pageBench("map-page", "that map with 5 visitors a second", false),
+  pageBench("map-page-fault", "the same while a fault spreads", true),
 ]
