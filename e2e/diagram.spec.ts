@@ -235,6 +235,7 @@ test("the voting app and Online Boutique fit the pane, with named Pods linked to
         .join("\n---\n"),
       60,
     )
+    await show(page, "cluster")
     await expect(box(page, "pods/")).toHaveCount(pods)
     await expectFacts(box(page, `pods/default/${name}-`), name)
     await expect(box(page, "pods/").getByTestId("service-tag")).toHaveCount(endpoints)
