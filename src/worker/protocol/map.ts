@@ -1,7 +1,6 @@
 // Who calls whom, and where it breaks. The page draws it together with the graph, which has the cards' objects.
 import type { CallKind } from "../../core/api/calls/contract.ts"
 import type { Values, Words } from "../../teaching/diagnosis/phrases.ts"
-import type { ObjectGraph } from "./diagram.ts"
 import type { Fact } from "./fact.ts"
 import type { Field } from "./path.ts"
 
@@ -149,15 +148,3 @@ export function cardOfStop(key: string, backends: SystemMap["backends"]): string
 
 /** `from` and `to` are cards. */
 export const arrowId = (from: string, to: string): string => `${from} ${to}`
-
-/** The keys of the workloads that carry out routes: the Deployment that a Gateway owns, and the Ingress controller. */
-export function proxiesIn({ objects, edges }: ObjectGraph): ReadonlySet<string> {
-  const gateways = new Set(objects.flatMap(({ key, role }) => (role === "gateway" ? key : [])))
-  const hasIngress = objects.some(({ kind }) => kind === "Ingress")
-  return new Set([
-    ...edges.flatMap(({ from, to, type }) => (type === "owns" && gateways.has(from) ? to : [])),
-    ...objects.flatMap(({ key, role, namespace }) =>
-      hasIngress && role === "workload" && namespace === "ingress-nginx" ? key : [],
-    ),
-  ])
-}

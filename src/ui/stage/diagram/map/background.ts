@@ -1,6 +1,7 @@
 // A map of calls leaves out what only runs the system: CoreDNS, the proxies of routes, and the tools that deliver it.
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
-import { cardOfStop, proxiesIn } from "../../../../worker/protocol/map.ts"
+import { cardOfStop } from "../../../../worker/protocol/map.ts"
+import { proxiesIn } from "../../../../worker/protocol/proxies.ts"
 import { dnsService } from "../../../tools/actions/offered-traffic.ts"
 import { isDelivery } from "./delivery-card.ts"
 import type { MapFacts } from "./facts.ts"
