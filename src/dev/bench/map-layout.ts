@@ -3,7 +3,7 @@ import { en } from "../../messages/en.ts"
 import { initMessages, translateMessage as t } from "../../messages/format.ts"
 import { mapFactsOf } from "../../ui/stage/diagram/fixtures/systems.ts"
 import { layOut } from "../../ui/stage/diagram/layout/layout.ts"
-import type { Size } from "../../ui/stage/diagram/rect.ts"
+import type { Size } from "../../ui/widgets/rect.ts"
 import { callsOf, isStore, workloadNames } from "./map-system.ts"
 
 initMessages(en)

@@ -126,7 +126,9 @@ export interface GraphObject extends PodMarks {
   readonly slots?: readonly Slot[] | undefined
   /** The labels by which a controller finds its Pods. */
   readonly selector?: string | undefined
-  /** The tag of a Pod's first image, or of the one in a controller's template. */
+  /** The name of a Pod's first image without its tag, or of the one in a controller's template. */
+  readonly image?: string | undefined
+  /** The tag of that image. */
   readonly version?: string | undefined
   readonly detail?: Fact | undefined
   readonly problem?: Fact | undefined

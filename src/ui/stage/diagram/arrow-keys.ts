@@ -1,5 +1,5 @@
 import { settings } from "../../view-state/settings.ts"
-import { centre, type Rect } from "./rect.ts"
+import { centre, type Rect } from "../../widgets/rect.ts"
 
 /** A card that the focus can move to. */
 export interface Target {

@@ -2,8 +2,8 @@ import { groupBy } from "../../../core/base/group.ts"
 import type { Text } from "../../../messages/format.ts"
 import type { Call, ObjectGraph } from "../../../worker/protocol/diagram.ts"
 import type { Appearance } from "./cards/appearance.ts"
-import type { Link } from "./layout/router.ts"
-import { centre, type Rect } from "./rect.ts"
+import type { Link } from "./layout/wire.ts"
+import { centre, type Rect } from "../../widgets/rect.ts"
 
 /** More lines than this cannot be followed by eye here. The map has them all. */
 const permanentMax = 4
@@ -41,7 +41,6 @@ export function callLinks(t: Text, { graph, appearances }: Facts, rects: Readonl
     from,
     to,
     state: isFailing ? "broken" : "active",
-    colour: appearances.get(from)?.colour,
     label: t(isBlocked ? "views>call>blockedLabel" : "views>call>label"),
     isBlocked,
     purpose: "call",

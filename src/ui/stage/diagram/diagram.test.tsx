@@ -463,10 +463,9 @@ describe("a wire", () => {
     expect([drawn[0]?.getAttribute("stroke"), drawn.map(({ tagName }) => tagName).join(" ")]).toEqual([colour, shapes])
   })
 
-  test("fades while another card has the focus, and passes behind cards if it is vertical", () => {
+  test("fades while another card has the focus", () => {
     const opacities = [undefined, "a", "b", "c"].map((end) => draw({}, end).querySelector("g")?.getAttribute("opacity"))
     expect(opacities).toEqual(["1", "1", "1", "0.45"])
-    expect(edgesOf([wireOf({ isVertical: true }), wireOf({})], undefined).map(({ zIndex }) => zIndex)).toEqual([1, 3])
   })
 })
 

@@ -3,7 +3,7 @@ import { useEffect } from "react"
 import { createStore } from "zustand/vanilla"
 import type { Target } from "./arrow-keys.ts"
 import type { Box } from "./layout/sheet.ts"
-import type { Point } from "./rect.ts"
+import type { Point } from "../../widgets/rect.ts"
 
 /** Items that are painted on a canvas. The hovered, focused or selected one gets a transparent card. */
 export interface Painted {

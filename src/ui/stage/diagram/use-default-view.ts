@@ -7,6 +7,7 @@ import { useWorld, world } from "../../cluster/engine/world.ts"
 import { useScreen } from "../../navigation/navigate.ts"
 import { diagramView, showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
 import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
+import { forgetVersions } from "./cards/colours.ts"
 import { useDirection } from "./direction.ts"
 
 /** The Cluster view draws each workload three times, and is hard to read with more than this. */
@@ -39,5 +40,6 @@ export function useMapForLargeSystems(): void {
 world.subscribe(({ booted }, before) => {
   if (booted === before.booted) return
   forgetOpenedCards()
+  forgetVersions()
   if (!diagramView.getState().isChosen) showDefaultView()
 })

@@ -5,7 +5,7 @@ import type { ApiObject } from "../../../core/api/meta.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
 import type { GraphObject, HeldImage } from "../../protocol/diagram.ts"
-import { selectorOf, versionOf, withBuilds, withMovedTags } from "./desired-state.ts"
+import { selectorOf, imageAndVersionOf, withBuilds, withMovedTags } from "./desired-state.ts"
 import { fieldsText } from "./fields-text.ts"
 import { horizontalPodAutoscaler } from "./kinds/horizontal-pod-autoscaler.ts"
 import { persistentVolumeClaim } from "./kinds/persistent-volume.ts"
@@ -110,9 +110,9 @@ describe("a Pod's version", () => {
 
   test("is its tag, unless that is latest", () => {
     const versions = ["a:5000/web:2", "web:latest", "web"].map((image) =>
-      versionOf({ containers: [{ name: "c", image }] }),
+      imageAndVersionOf({ containers: [{ name: "c", image }] }),
     )
-    expect(versions).toEqual(["2", undefined, undefined])
+    expect(versions).toEqual([{ image: "web", version: "2" }, { image: "web" }, { image: "web" }])
   })
 
   test("has a digest only if its workload runs another build of that tag", () => {

@@ -14,10 +14,12 @@ const newSpans = { first: seconds(12), later: seconds(30) }
 /** A Pod that is this much older than the next one was started for another reason. */
 const batchGap = seconds(10)
 
-/** The tag of the first container's image, unless it says nothing. */
-export function versionOf(spec: Pick<Pod["spec"], "containers"> | undefined): string | undefined {
-  const [, tag] = shortImage(spec?.containers[0]?.image).split(":")
-  return tag === "latest" ? undefined : tag
+/** The name and the tag of the first container's image. The tag `latest` says nothing. */
+export function imageAndVersionOf(
+  spec: Pick<Pod["spec"], "containers"> | undefined,
+): Pick<GraphObject, "image" | "version"> {
+  const [image, tag] = shortImage(spec?.containers[0]?.image).split(":")
+  return { image: image || undefined, version: tag === "latest" ? undefined : tag }
 }
 
 /** Where one tag of a workload stands for several images, their digests tell them apart. */

@@ -17,7 +17,7 @@ import { withPortlessEndpoints } from "./closed-port.ts"
 import type { GraphKind, Reference } from "./contract.ts"
 import { deletionOf, terminatingFrames } from "./deletion.ts"
 import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
-import { selectorOf, versionOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
+import { imageAndVersionOf, selectorOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
 import { diagnosed } from "./diagnosed.ts"
 import { withHelmReleases } from "./helm-releases.ts"
 import { customResource } from "./kinds/custom-resource.ts"
@@ -204,7 +204,7 @@ export function describeObject(key: string, objects: ObjectTracker, index: Objec
       role,
       look: view.look,
       workload,
-      version: kind === customResource ? undefined : versionOf(podSpecOf(source)),
+      ...(kind !== customResource && imageAndVersionOf(podSpecOf(source))),
       ...(isController && kind !== customResource && content.wanted !== undefined && { selector: selectorOf(source) }),
       ...content,
       ...deletionOf(source, content.status),

@@ -21,7 +21,7 @@ import { present } from "../layout/content.ts"
 import type { Layout, Subject } from "../layout/layout.ts"
 import { groupId } from "../layout/sheet.ts"
 import { idsNamed, useExistingKeys, useNamedKeys } from "../named.ts"
-import { boundsOf, type Rect, type Size } from "../rect.ts"
+import { boundsOf, type Rect, type Size } from "../../../widgets/rect.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { useDiagramView } from "../../../view-state/diagram-view.ts"
 import { BoxView, nodeOf, type BoxNode } from "./box-node.tsx"
@@ -115,7 +115,7 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
   const isEnlarged = useDiagramView(({ presenting }) => presenting && heightHint === undefined)
   const showsMinimap = useDiagramView(({ minimap }) => minimap)
   const lectureZoom = useLecture(({ zoom }) => zoom)
-  const fittingZoom = subject.scales ? 1 : Math.max(1, Math.min(width / slide.width, height / slide.height))
+  const fittingZoom = subject.fillsPane ? 1 : Math.max(1, Math.min(width / slide.width, height / slide.height))
   const slideZoom = isEnlarged ? (lectureZoom ?? fittingZoom) : 1
   const band = callouts.length > 0 ? calloutBandHeight : 0
   const { layout, geometry: placed } = useLayout(subject, {
@@ -200,6 +200,7 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
       style={{ height: pane.height }}
       data-missing={missing || undefined}
       data-level={layout.level}
+      data-fold={layout.fold}
       data-scrolls-page={(!ownsWheel && !overflows) || undefined}
     >
       <ReactFlow<BoxNode, WireEdge>

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
 import { moveSelection } from "../../../view-state/settings.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 
 interface Props {
   readonly rect: Rect | undefined

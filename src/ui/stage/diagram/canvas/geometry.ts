@@ -1,6 +1,6 @@
 import type { Layout } from "../layout/layout.ts"
-import { pointsAlong } from "../layout/wire.ts"
-import { segmentsOf, sidesOf, type Rect, type Size } from "../rect.ts"
+import { pointsAlong } from "../../../widgets/wires/shape.ts"
+import { segmentsOf, sidesOf, type Rect, type Size } from "../../../widgets/rect.ts"
 
 /** The places in a layout without their content, which changes far more often. */
 export interface Geometry extends Size {
@@ -16,11 +16,12 @@ export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geom
   const grids = [...rects].filter(([id]) => id.startsWith("grid:"))
   const borders = boxes.filter(({ frame }) => frame === "group" || frame === "pod").flatMap(({ rect }) => sidesOf(rect))
   const segments = wires.filter(({ isOnDemand }) => !isOnDemand).flatMap((wire) => segmentsOf(pointsAlong(wire)))
+  const labels = wires.flatMap(({ labelPlace, isOnDemand }) => (labelPlace && !isOnDemand ? labelPlace : []))
   return {
     width,
     height,
     rects,
     lines: [...borders, ...segments],
-    obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect)],
+    obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect), ...labels],
   }
 }

@@ -4,7 +4,7 @@ import { useViewport } from "reactflow"
 import { useText } from "../../../widgets/text.ts"
 import { isDimmed, useHighlight } from "../highlight.ts"
 import type { Box } from "../layout/sheet.ts"
-import type { Rect, Size } from "../rect.ts"
+import type { Rect, Size } from "../../../widgets/rect.ts"
 import { outOfView } from "./viewport.ts"
 
 interface Props {

@@ -4,7 +4,7 @@ import { freePlace } from "../layout/free-place.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { typeset } from "../layout/typeset.ts"
 import { phrase, row, text } from "../layout/content.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import type { Geometry } from "./geometry.ts"
 
 export interface Note {

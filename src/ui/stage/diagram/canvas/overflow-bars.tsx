@@ -1,6 +1,6 @@
 import type { ReactNode } from "react"
 import { useViewport } from "reactflow"
-import type { Size } from "../rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 
 /** Thin bars at the pane's edges that show, like scroll bars, how much of the view is out of sight. */
 export function OverflowBars({ content, pane }: { readonly content: Size; readonly pane: Size }): ReactNode {

@@ -1,7 +1,7 @@
 import { useMemo, type ReactNode } from "react"
 import { useDisplay } from "../direction.ts"
 import { highlight, useHighlight } from "../highlight.ts"
-import { centre, nearestPoint, type Rect } from "../rect.ts"
+import { centre, nearestPoint, type Rect } from "../../../widgets/rect.ts"
 import { isMenuAction, runSuggestedAction, useSuggestedAction } from "../suggested-action.ts"
 import type { Geometry } from "./geometry.ts"
 import { calloutLineHeight, placeNotes, type Note, type PlacedNote } from "./notes.ts"

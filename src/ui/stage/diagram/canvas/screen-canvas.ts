@@ -1,5 +1,5 @@
 import type { ViewportStore } from "reactflow"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 
 type View = Pick<ViewportStore, "width" | "height" | "transform">
 

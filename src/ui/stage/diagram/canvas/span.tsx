@@ -135,18 +135,6 @@ export function SpanView({ span }: { readonly span: Span }): ReactNode {
         </span>
       )
     }
-    case "tag":
-      return (
-        <span
-          aria-hidden="true"
-          translate="no"
-          className={`flex h-4 shrink-0 items-center justify-center rounded text-body leading-none font-semibold forced-color-adjust-none ${span.isActive ? "bg-identity text-canvas" : "border border-dashed border-identity text-identity"}`}
-          style={{ width: spanWidth(span), "--identity": span.colour ?? "var(--muted)" } as CSSProperties}
-          data-testid="service-tag"
-        >
-          {span.text}
-        </span>
-      )
     case "icon": {
       const Icon = icons[span.icon]
       return (

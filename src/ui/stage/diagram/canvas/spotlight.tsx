@@ -1,6 +1,6 @@
 import { useId, type ReactNode } from "react"
 import { useWorld } from "../../../cluster/engine/world.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 
 /** Space between a box and its frame. */
 const margin = 3

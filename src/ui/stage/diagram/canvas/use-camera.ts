@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useRef } from "react"
 import { useOptionsStore, useReactFlow, type Viewport } from "reactflow"
 import { focus, onCameraCommand, type CameraCommand, setCameraMoved } from "../../../view-state/diagram-focus.ts"
-import { boundsOf, type Rect, type Size } from "../rect.ts"
+import { boundsOf, type Rect, type Size } from "../../../widgets/rect.ts"
 import type { Geometry } from "./geometry.ts"
 import { clamped, closeUp, revealing, revealingAll } from "./viewport.ts"
 

@@ -15,7 +15,7 @@ import { setCardOpen } from "../../../view-state/opened-cards.ts"
 import { isCard, type Painted } from "../drawn.ts"
 import { useHighlight } from "../highlight.ts"
 import { groupId, type Box } from "../layout/sheet.ts"
-import { inside, type Point, type Rect } from "../rect.ts"
+import { inside, type Point, type Rect } from "../../../widgets/rect.ts"
 import { hasMenu, type BoxNode } from "./box-node.tsx"
 import type { WireEdge } from "./wire-edge.tsx"
 

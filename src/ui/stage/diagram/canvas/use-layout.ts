@@ -4,7 +4,7 @@ import { useDiagramView } from "../../../view-state/diagram-view.ts"
 import { useText } from "../../../widgets/text.ts"
 import { useDisplay } from "../direction.ts"
 import { layOut, type Layout, type Subject } from "../layout/layout.ts"
-import type { Size } from "../rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 import { geometryOf, type Geometry } from "./geometry.ts"
 import { useTextSpacing } from "./use-text-spacing.ts"
 

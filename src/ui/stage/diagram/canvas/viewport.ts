@@ -1,6 +1,6 @@
 // Where the camera stands. These functions take React Flow's viewport and return another.
 import type { Viewport } from "reactflow"
-import { centre, type Rect, type Size } from "../rect.ts"
+import { centre, type Rect, type Size } from "../../../widgets/rect.ts"
 
 /** What stays visible around a card that is brought into view. */
 const margin = 8

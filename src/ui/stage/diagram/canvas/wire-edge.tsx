@@ -2,8 +2,8 @@ import { memo, type ReactNode } from "react"
 import type { Edge, EdgeProps } from "reactflow"
 import { useFocus } from "../../../view-state/diagram-focus.ts"
 import { useSettings } from "../../../view-state/settings.ts"
-import { textWidth } from "../layout/text-width.ts"
-import { arrowheadOf, labelSize, pathOf, type Wire } from "../layout/wire.ts"
+import { arrowheadOf, pathOf } from "../../../widgets/wires/shape.ts"
+import { labelSize, type Wire } from "../layout/wire.ts"
 
 export type WireEdge = Edge<{ readonly wire: Wire; readonly isFaded: boolean }, "wire">
 
@@ -37,8 +37,7 @@ const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   source: wire.from,
   target: wire.to,
   data: { wire, isFaded: isFaded(wire, end) },
-  // The curves between the rows pass behind any card in their way.
-  zIndex: wire.isVertical ? 1 : 3,
+  zIndex: 3,
   // React Flow leaves out its default label only for null, which its types do not allow.
   ariaLabel: null as never,
   domAttributes: { "aria-hidden": true },
@@ -54,13 +53,10 @@ export const edgesOf = (wires: readonly Wire[], end: string | undefined): WireEd
 /** Draws a wire along the route that the layout has computed. */
 export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): ReactNode {
   if (!data) return null
-  const { from, to, purpose, points, state, label, labelAt, isTunnel, stroke, emphasis, choice, isStopped } = data.wire
+  const { from, to, purpose, points, state, label, labelPlace, isTunnel, stroke, emphasis, choice, isStopped } =
+    data.wire
   const colour = colourOf(data.wire)
-  const labelWidth = textWidth(label ?? "", labelSize)
-  const [start = { x: 0, y: 0 }, next = start] = points
-  const baseline = labelAt
-    ? { x: labelAt.x, y: labelAt.y + 4 }
-    : { x: (start.x + next.x) / 2, y: (start.y + next.y) / 2 - 5 }
+  const [start = { x: 0, y: 0 }] = points
   return (
     <g
       data-from={from}
@@ -99,20 +95,15 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
       {purpose === "call" && !data.wire.isBlockedAtStart && (
         <circle cx={start.x} cy={start.y} r="3" fill="var(--raised)" stroke={colour} strokeWidth="1.5" />
       )}
-      {label && (
-        <g transform={`translate(${baseline.x} ${baseline.y})`}>
-          <rect
-            x={-labelWidth / 2}
-            y={2 - labelSize}
-            width={labelWidth}
-            height={labelSize}
-            rx="3"
-            fill="var(--surface)"
-          />
-          <text textAnchor="middle" fontSize={labelSize} fill={state === "broken" ? colour : "var(--muted)"}>
-            {label}
-          </text>
-        </g>
+      {labelPlace && (
+        <text
+          x={labelPlace.x}
+          y={labelPlace.y + labelSize - 2}
+          fontSize={labelSize}
+          fill={state === "broken" ? colour : "var(--muted)"}
+        >
+          {label}
+        </text>
       )}
     </g>
   )

@@ -1,30 +1,28 @@
 import { useMemo } from "react"
 import { groupBy } from "../../../../core/base/group.ts"
-import type { GraphObject, ObjectGraph } from "../../../../worker/protocol/diagram.ts"
+import type { GraphObject, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
 import type { Text } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
-import type { TagSpan } from "../layout/content.ts"
 import { factText, sentences } from "../scene.ts"
-import { releaseColours, releaseOf } from "./colours.ts"
+import { imageOf, versionColours } from "./colours.ts"
 import { countsText } from "./slots.ts"
 import { loadText } from "./load-gauge.ts"
 
 /** What every card of an object needs. */
 export interface Appearance {
   readonly object: GraphObject
-  /** The colour of its release: of its workload, in its own version. */
+  /** The colour of its version. Only Pods and their controllers have one. */
   readonly colour: string | undefined
   /** Those of the Pods in its slots. */
   readonly slotColours?: readonly (string | undefined)[] | undefined
-  /** Whether a workload of the same name, in any namespace, also runs in another version. */
+  /** Whether its image also runs in another version. */
   readonly hasOtherVersions?: boolean
   /** The box and its edges in words. */
   readonly description: string
-  /** The Services that it is or belongs to, where there are too many for wires. */
-  readonly tags?: readonly TagSpan[] | undefined
 }
 
 const edgesDescribedMax = 8
+const versionedRoles: readonly Role[] = ["pod", "revision", "workload"]
 
 function describe(
   t: Text,
@@ -72,12 +70,12 @@ const descriptions = new WeakMap<GraphObject, string>()
 
 /** The appearance of each object, in the graph's order. */
 export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, Appearance> {
-  const colours = releaseColours(graph)
+  const colourOf = versionColours(graph)
   const objects = new Map(graph.objects.map((object) => [object.key, object]))
   const edgesFrom = groupBy(graph.edges, ({ from }) => from)
   const callsFrom = groupBy(graph.calls ?? [], ({ from }) => from)
   const releases = graph.objects.filter(({ role }) => role === "pod" || role === "workload")
-  const versions = groupBy(releases, ({ workload }) => releaseOf(workload, undefined))
+  const versions = groupBy(releases, imageOf)
   const appearanceOf = (object: GraphObject): Appearance => {
     const edges = edgesFrom.get(object.key) ?? []
     const relations = edges.slice(0, edgesDescribedMax).map(({ to, type, state }) => {
@@ -92,16 +90,15 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
     })
     const description = descriptions.get(object) ?? describe(t, object)
     descriptions.set(object, description)
-    const { workload, version } = object
+    const { role, missing, version } = object
     const isShort = object.slots?.some(({ look }) => look !== "ready") || object.slots?.length !== object.wanted
     const shortfall = isShort && countsText(t, object)
     const release = version && t("views>object>version", { version })
-    const ownerColour = colours.get(releaseOf(workload, objects.get(workload)?.version))
     return {
       object,
-      colour: object.missing ? undefined : (colours.get(releaseOf(workload, version)) ?? ownerColour),
-      slotColours: object.slots?.map((slot) => colours.get(releaseOf(workload, slot.version))),
-      hasOtherVersions: (versions.get(releaseOf(workload, undefined)) ?? []).some((each) => each.version !== version),
+      colour: !missing && versionedRoles.includes(role) ? colourOf(object, version) : undefined,
+      slotColours: object.slots?.map((slot) => colourOf(object, slot.version)),
+      hasOtherVersions: (versions.get(imageOf(object)) ?? []).some((each) => each.version !== version),
       description: sentences(description, ...relations, more, ...calls, shortfall, release),
     }
   }

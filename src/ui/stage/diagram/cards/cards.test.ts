@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest"
+import { beforeEach, describe, expect, test } from "vitest"
 import { micros } from "../../../../core/base/time.ts"
 import { openCatalogue } from "../../../../messages/catalogue.ts"
 import { translateMessage as t } from "../../../../messages/format.ts"
@@ -24,7 +24,7 @@ import { markRequestOf } from "../mark-request.ts"
 import { cloudBalancerCard, portCard, portsCard, tunnelCard } from "../visits/entrance-cards.ts"
 import { sourceCards } from "../visits/source-card.ts"
 import { appearancesOf, type Appearance } from "./appearance.ts"
-import { releaseColours } from "./colours.ts"
+import { forgetVersions } from "./colours.ts"
 import { loadGauge, loadText } from "./load-gauge.ts"
 import { memoryRow, memoryText } from "./memory-gauge.ts"
 import { nodeMarkRows, nodeMarkSentences } from "./node-marks.ts"
@@ -78,7 +78,7 @@ describe("a Pod's card", () => {
     ["dense", 150, crashed, "web-…-x2k4q <failed> | <warning> It exited"],
     ["dense", 400, { probes: [probe] }, `${name} <ready> | Liveness probe <passed>`],
     ["dense", 400, { memory: { used: 5, limit: undefined } }, `${name} <ready> | Memory in use 5Mi`],
-    ["packed", 90, {}, "web-… <ready>"],
+    ["packed", 90, {}, "web | -x2k4q <ready>"],
     [
       "packed",
       400,
@@ -361,26 +361,46 @@ describe("the card of another object", () => {
 })
 
 describe("colours", () => {
-  const slotsIn = (...objects: GraphObject[]) =>
-    [...releaseColours(graphOf(objects)).values()].map((colour) => Number(/\d/.exec(colour)?.[0]))
-  const release = (namespace: string, name: string, version: string) => podOf(name, "", { namespace, version })
+  beforeEach(forgetVersions)
+  const coloursOf = (...objects: GraphObject[]) =>
+    [...appearancesOf(t, graphOf(objects)).values()].map(
+      ({ colour }) => ["blue", "green", "purple"][Number(/\d/.exec(colour ?? "")?.[0])],
+    )
+  const running = (name: string, image: string, version: string, more: Partial<GraphObject> = {}) =>
+    podOf(name, "node-1", { image, version, ...more })
+  const [first, second] = [running("web-1", "shop", "1.0"), running("web-2", "shop", "2.0")]
 
-  test("follow from the version, and stay with a release when others come and go", () => {
-    const [first, second, rival] = [release("a", "web", "1.0"), release("a", "web", "2.0"), release("a", "db", "1.0")]
-    expect(slotsIn(first, second, rival)).toEqual([0, 1, 3])
-    expect(slotsIn(rival)).toEqual([3])
-    expect(slotsIn(release("a", "api", "1.0"))).toEqual([0])
-    expect(slotsIn(first, release("a", "api", "1.0"))).toEqual([0, 3])
+  test("are blue for every first version, and green for the next, also after the first has gone", () => {
+    expect(coloursOf(first, running("db-1", "redis", "7.4"), serviceOf("web"))).toEqual(["blue", "blue", undefined])
+    expect(coloursOf(first, second)).toEqual(["blue", "green"])
+    expect(coloursOf(second)).toEqual(["green"])
   })
 
-  test("of what users see come first, and are chosen again when a namespace is hidden", () => {
-    const exposed = serviceOf("web", { namespace: "b", isExposed: true })
-    expect(slotsIn(release("b", "db", "1.0"), release("b", "web", "1.0"), exposed)).toEqual([3, 0])
-    expect(slotsIn(release("c", "db", "1.0"))).toEqual([0])
+  test("tell a preview from the stable workload with the same image", () => {
+    expect(coloursOf(first, running("preview-1", "shop", "2.0"))).toEqual(["blue", "green"])
+  })
+
+  test("are not used up by a version that never ran", () => {
+    const misspelt = { image: "shop", version: "2.O" }
+    const retired = objectOf("ReplicaSet", "revision", "web-2", {
+      ...misspelt,
+      revision: { number: 2, stage: "retired" },
+    })
+    expect(coloursOf(first, running("web-3", "shop", "2.O", { look: "failed" }))).toEqual(["blue", "green"])
+    expect(coloursOf(first, second, retired).slice(0, 2)).toEqual(["blue", "green"])
+  })
+
+  test("are the same when a cluster is opened after its rollout", () => {
+    const retired = objectOf("ReplicaSet", "revision", "web-1", {
+      image: "shop",
+      version: "1.0",
+      revision: { number: 1, stage: "retired" },
+    })
+    expect(coloursOf({ ...second, revision: { number: 2, stage: "current" } }, retired)).toEqual(["green", "blue"])
   })
 })
 
-test("an object's appearance has its release and its relations in words", () => {
+test("an object's appearance has its version and its relations in words", () => {
   const [old, next] = [podOf("web-1", "node-1", { version: "1" }), podOf("web-2", "", { version: "2" })]
   const web = deploymentOf("web", { status: "1/2", version: "2", wanted: 2, slots: [slot("ready", { version: "1" })] })
   const [service, db] = [serviceOf("web", { status: "Up" }), podOf("db-1", "node-1", { version: "1" })]
@@ -394,7 +414,7 @@ test("an object's appearance has its release and its relations in words", () => 
     "Service web in default: Up. It selects Pod web-1. It selects Pod web-2, which is not a ready endpoint.",
   ])
   expect(ofOld?.colour).not.toBe(ofNext?.colour)
-  expect([ofService?.colour, ofWeb?.slotColours]).toEqual([ofNext?.colour, [ofOld?.colour]])
+  expect([ofService?.colour, ofWeb?.slotColours]).toEqual([undefined, [ofOld?.colour]])
   expect([ofOld?.hasOtherVersions, ofDb?.hasOtherVersions]).toEqual([true, false])
 })
 

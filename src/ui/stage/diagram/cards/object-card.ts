@@ -13,7 +13,7 @@ import { loadGauge } from "./load-gauge.ts"
 import { readingRows, readingSentences } from "./readings.ts"
 import { countsText, slotsSpan } from "./slots.ts"
 
-/** The frame of an API object: its workload's colour, and how it marks problems and revisions. */
+/** The frame of an API object: its version's colour, and how it marks problems and revisions. */
 export function objectFrame({ object, colour, description }: Appearance): Omit<Card, "rows"> {
   const { key, name, workload, problem, missing, revision, look, seen } = object
   return {
@@ -58,7 +58,7 @@ export function stateOf(sheet: Sheet, appearance: Appearance, words: string): Ph
 
 const versionLengthMax = 12
 
-/** The image's tag, in the colour of that release. */
+/** The image's tag, in the colour of that version. */
 export const versionBadge = ({ object: { version } }: Appearance): Span | undefined =>
   version === undefined
     ? undefined
@@ -170,7 +170,7 @@ export interface ObjectCardOptions {
 /** The card of any object but a Pod. */
 export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
   const { t, density, display } = sheet
-  const { object, tags = [] } = appearance
+  const { object } = appearance
   const { isBrief = false, showsKind = true, showsNamespace = true, width = Infinity } = options
   const isKindTooWide = textWidth(object.kind, density.body) + 2 * density.padX > width
   const kind = (isKindTooWide && abbreviations.get(object.kind)) || object.kind
@@ -192,7 +192,6 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
     rows: [
       row(
         phrase(
-          ...tags,
           ...titleOf(sheet, { ...object, kind }, { showsKind, showsNamespace }).spans,
           object.isExposed && !showsDetail && icon("internet", 14),
         ),

@@ -1,5 +1,5 @@
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
-import { atEnd, badge, icon, phrase, present, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
+import { atEnd, badge, icon, phrase, row, text, type Card, type Phrase, type Row } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { rowWidth } from "../layout/typeset.ts"
@@ -35,13 +35,13 @@ function nameParts({ name, workload }: GraphObject): readonly [string, string, s
 
 /**
  * The forms of a Pod's name, from longest to shortest. "web-…-x2k4q" keeps both hyphens, so that it cannot be read as
- * "web-x2k4q". Only the lowest level of detail gives up the suffix, which tells a Pod from its siblings.
+ * "web-x2k4q". Every form has the suffix, which tells a Pod from its siblings.
  */
-function namesOf({ density }: Sheet, { object, tags = [] }: Appearance): readonly Phrase[] {
+function namesOf({ density }: Sheet, { object }: Appearance): readonly Phrase[] {
   const [owner, hash, suffix] = nameParts(object)
-  const shortened = hash === "" ? [] : present(`-…${suffix}`, density.level === level.packed && "-…")
+  const shortened = hash === "" ? [] : [`-…${suffix}`]
   return [hash + suffix, ...shortened].map((rest) =>
-    phrase(...tags, { type: "text", text: owner, rest, tone: "name", size: density.body }),
+    phrase({ type: "text", text: owner, rest, tone: "name", size: density.body }),
   )
 }
 
@@ -85,14 +85,13 @@ interface PodCardOptions {
 export function podCard(sheet: Sheet, appearance: Appearance, width: number, options: PodCardOptions = {}): Card {
   const { t, density, display } = sheet
   const { showsNode = false, showsProblem = true } = options
-  const { object, tags = [] } = appearance
+  const { object } = appearance
   const { pod, detail } = object
   const problem = showsProblem ? object.problem : undefined
   const frame = withPodMarks(objectFrame({ ...appearance, object: { ...object, problem } }), object)
   const lead = icon(pod?.standIn ? "placeholder" : "pod", iconSizes[density.level] ?? 0, "identity")
   const hasFactBeside = density.level >= level.tight && (display.facts.length > 0 || object.load !== undefined)
-  const hasIcon =
-    width >= iconWidthsMin[hasFactBeside ? "withFact" : "plain"] && (tags.length === 0 || density.level < level.tight)
+  const hasIcon = width >= iconWidthsMin[hasFactBeside ? "withFact" : "plain"]
   const card: Card = {
     ...frame,
     description: sentences(appearance.description, factSentences(sheet, object), podMarkSentences(sheet, object)),
@@ -142,10 +141,9 @@ interface Form {
 /** The forms that the level of detail allows, best first. The last always fits. */
 function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): readonly Form[] {
   const { t, density } = sheet
-  const { object, colour, tags = [] } = appearance
+  const { object, colour } = appearance
   const { look, pod, revision, load } = object
   const names = namesOf(sheet, appearance)
-  const legibleNames = names.slice(0, 2)
   const state = statusOf(sheet, look, shortStatus(t, object))
   const shape = atEnd(statusOf(sheet, look, ""))
   const restarts =
@@ -167,7 +165,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const kind = phrase(text(object.kind, "muted", density.small))
   const isPlain = look === "ready" && sheet.display.wording === "plain"
   const plainState = isPlain ? statusOf(sheet, look, t("status>ready")) : state
-  const twoLines = legibleNames.flatMap((name): readonly Form[] => [
+  const twoLines = names.flatMap((name): readonly Form[] => [
     { unbroken: [row(name, atEnd(anyVersion)), row(kind, state, restarts, node)], wrapping: [facts] },
     { unbroken: [[name], row(kind, state, restarts, node, atEnd(anyVersion))], wrapping: [facts] },
     { unbroken: [[name], row(kind, plainState, restarts, node, atEnd(anyVersion))], wrapping: [facts] },
@@ -178,7 +176,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const isRoutine = look === "ready" || look === "unknown"
   // A long name continues on the second line.
   const [owner, hash, suffix] = nameParts(object)
-  const ending = phrase(...tags, text(hash === "" ? suffix : `-…${suffix}`, "reference", density.body))
+  const ending = phrase(text(hash === "" ? suffix : `-…${suffix}`, "reference", density.body))
   const wrapped: Form = {
     unbroken: [],
     wrapping: [
@@ -192,7 +190,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   const narrow: Form = {
     unbroken: [
       row(phrase(text(owner, "name", density.body)), atEnd(anyVersion)),
-      row(phrase(...tags, text(suffix, "reference", density.body)), shape),
+      row(phrase(text(suffix, "reference", density.body)), shape),
     ],
     wrapping: [
       detailRow(sheet, isRoutine ? "" : factText(t, object.status).replace(/ \d+\/\d+$/, "")),
@@ -203,7 +201,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
   if (density.level < level.tight) return [...twoLines, wrapped]
 
   const oneLine = (beside: Row, below: Row = facts): readonly Form[] =>
-    legibleNames.map((name) => ({ unbroken: [[name, ...beside]], wrapping: [below] }))
+    names.map((name) => ({ unbroken: [[name, ...beside]], wrapping: [below] }))
   const mayReduce = density.level >= level.dense || (look !== "failed" && !restarts && !showsNode)
   return [
     ...(isRoutine && (asked.length > 0 || gauge) ? oneLine(row(...asked, gauge, restarts, version, shape), []) : []),
@@ -211,9 +209,8 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
       ? oneLine(row(restarts, node, atEnd(anyVersion), anyVersion.spans.length > 0 ? statusOf(sheet, look, "") : shape))
       : []),
     ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
-    ...(mayReduce && !isRoutine ? oneLine([atEnd(state)]) : []),
-    ...(mayReduce ? [...oneLine(row(version, shape)), ...oneLine([shape])] : []),
-    ...(density.level === level.packed ? [{ unbroken: [row(names.at(-1), shape)], wrapping: [facts] }] : twoLines),
+    ...(mayReduce ? oneLine(row(version, shape)) : []),
+    ...(density.level === level.packed ? [] : twoLines),
     ...(suffix === "" ? [] : [narrow]),
     wrapped,
   ]

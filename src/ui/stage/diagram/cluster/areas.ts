@@ -2,6 +2,7 @@
 // workloads below them.
 import { groupBy } from "../../../../core/base/group.ts"
 import type { Role } from "../../../../worker/protocol/diagram.ts"
+import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { isHealthy } from "../cards/machine-cards.ts"
 import { detailRow, objectCard, problemRow, terminatingPhrase } from "../cards/object-card.ts"
@@ -11,9 +12,9 @@ import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
-import { areSettled, podAreaId, type ClusterFacts } from "./facts.ts"
+import { apiServerService, areSettled, keepsController, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
-import { apiServerService } from "./membership.ts"
+import { foldPods } from "./folded-pods.ts"
 
 const areaWidthMin = 170
 const podWidthMin = 200
@@ -103,10 +104,12 @@ function placeArea(sheet: Sheet, facts: ClusterFacts, region: Region, top: numbe
   const having = (role: Role): readonly Appearance[] => members.filter(({ object }) => object.role === role)
   const cardsOf = (role: "service" | "workload"): readonly Card[] =>
     sheet.shows(`${role}s`)
-      ? having(role).map((each) => {
-          const isBrief = having(role).length > 1 || (role === "service" && density.level >= level.snug)
-          return objectCard(sheet, each, { isBrief, showsNamespace: namespace === undefined })
-        })
+      ? having(role)
+          .filter(({ object }) => role === "service" || keepsController(sheet, facts, object))
+          .map((each) => {
+            const isBrief = having(role).length > 1 || (role === "service" && density.level >= level.snug)
+            return objectCard(sheet, each, { isBrief, showsNamespace: namespace === undefined })
+          })
       : []
   const placeCards = (target: Sheet, cards: readonly Card[], y: number): number =>
     placeInLines(target, cards, { ...inner, y }, { gap: density.cardGap, parent: id, slack: 6, isCentred: true })
@@ -133,11 +136,16 @@ function placeArea(sheet: Sheet, facts: ClusterFacts, region: Region, top: numbe
   return needed
 }
 
-function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: readonly Appearance[], room: Area): number {
+function placePods(sheet: Sheet, facts: ClusterFacts, id: string, all: readonly Appearance[], room: Area): number {
   const { t, density } = sheet
+  const hostOf = ({ object }: Appearance): HostView | undefined =>
+    facts.hosts.find(({ name }) => name === object.pod?.node)
+  const hasProblem = (pod: Appearance): boolean =>
+    Boolean(pod.object.problem) || [hostOf(pod)].some((host) => host && !isHealthy(host))
+  const { single: pods, shared } = foldPods(sheet, facts, id, all, hasProblem)
   const gap = Math.max(6, density.cardGap)
   const fitting = Math.max(1, Math.floor((room.width + gap) / (podWidthMin + gap)))
-  const count = Math.min(fitting, sheet.hold(`${id} columns`, Math.max(1, pods.length)))
+  const count = Math.min(fitting, sheet.hold(`${id} columns`, Math.max(1, pods.length + shared.length)))
   const width = Math.min(podWidthMax, Math.floor((room.width + gap) / count - gap))
   const used = count * (width + gap) - gap
   const area = { ...room, x: room.x + Math.floor((room.width - used) / 2), width: used }
@@ -146,7 +154,7 @@ function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: read
     const showsProblem = pods.find(({ object }) => factText(t, object.problem) === problem) === pod
     const card = podCard(sheet, pod, width, { showsProblem })
     // Its node is not drawn, so the Pod tells of the machine's failure.
-    const host = hosts.find(({ name }) => name === pod.object.pod?.node)
+    const host = hostOf(pod)
     if (!host || isHealthy(host)) return { card, width }
     const fault = t(`views>cluster>machine>${host.condition === "up" ? "cut" : host.condition}`, { node: host.name })
     const belief = pod.object.look === "ready" ? t("views>cluster>stillReady") : ""
@@ -161,9 +169,14 @@ function placePods(sheet: Sheet, { hosts }: ClusterFacts, id: string, pods: read
       width,
     }
   })
-  sheet.rects.set(podAreaId(id), { ...area, height: 0 })
   const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
-  const height = slots(sheet, items, area, { name: id, parent: id, columns, gap, rises: areSettled(pods) })
+  const height = slots(sheet, [...items, ...shared.map((card) => ({ card, width }))], area, {
+    name: id,
+    parent: id,
+    columns,
+    gap,
+    rises: areSettled(all),
+  })
   const reservedRows = Math.ceil((pods.length + sheet.reserve) / count) - Math.ceil(pods.length / count)
   return Math.max(podHeight(sheet), height + reservedRows * (podHeight(sheet) + gap))
 }

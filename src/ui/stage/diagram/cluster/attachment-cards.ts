@@ -3,9 +3,9 @@ import { objectCard } from "../cards/object-card.ts"
 import { partOf } from "../cards/parts.ts"
 import { flow, type Area } from "../layout/arrange.ts"
 import type { Card } from "../layout/content.ts"
-import type { Link } from "../layout/router.ts"
+import type { Link } from "../layout/wire.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import { summarise, withRole, type ClusterFacts } from "./facts.ts"
 
 const detailedMax = 3

@@ -14,13 +14,13 @@ import { machineFault, machineMarks, quorumProblem } from "../cards/machine-card
 import { podCard, podWidthMin } from "../cards/pod-card.ts"
 import { column, columnsOf, flow, lineWidth, slots, type Area } from "../layout/arrange.ts"
 import { phrase, present, row, text, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
 import { agents } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { taintText } from "../taints.ts"
-import { podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
+import { podsOn, type ClusterFacts } from "./facts.ts"
 import { isLaptopOnTop, placeLaptop, showsDocker } from "./laptop.ts"
 
 /** In a narrower pane, an idle cloud gives way. */
@@ -35,7 +35,7 @@ const machineWidthMin = 230
 export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const { gap, cardGap } = sheet.density
   const machines = (role: HostView["role"]): readonly HostView[] =>
-    sheet.shows("control-plane") ? facts.hosts.filter((host) => host.role === role) : []
+    showsControlPlane(sheet, facts) ? facts.hosts.filter((host) => host.role === role) : []
   const planes = machines("control-plane")
   const externals = sheet.shows("external") ? externalCards(sheet, facts) : []
   const widths = externals.map((card) => ({ card, width: sheet.hold(`${card.id} width`, sheet.naturalWidth(card)) }))
@@ -75,6 +75,22 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
   return Math.max(0, y - Math.min(gap, 6) - area.y)
 }
 
+/** Whether a machine or one of its processes has a fault, or a step names it. */
+const needsAttention = ({ named }: ClusterFacts, host: HostView): boolean =>
+  !isHealthy(host) ||
+  host.processes.some(({ condition }) => condition !== "running") ||
+  named.some((key) => key.includes(host.name))
+
+function showsControlPlane(sheet: Sheet, facts: ClusterFacts): boolean {
+  const isNeeded = (host: HostView): boolean =>
+    (host.role === "control-plane" || host.role === "etcd") &&
+    (needsAttention(facts, host) || podsOn(facts, host.name).length > 0)
+  const isAlone = !facts.hosts.some(({ role }) => role === "worker")
+  const isKept =
+    sheet.fold < fold.controllers || sheet.isSubject("control-plane") || isAlone || facts.hosts.some(isNeeded)
+  return sheet.shows("control-plane") && isKept
+}
+
 /** Whether the cloud is healthy and unused. */
 const isCloudIdle = (hosts: readonly HostView[]): boolean =>
   hosts.every(
@@ -93,7 +109,9 @@ function hidesCloud(sheet: Sheet, { hosts, named }: ClusterFacts): boolean {
 }
 
 function externalCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
-  const { hosts, named } = facts
+  const { named } = facts
+  const isKept = sheet.fold < fold.extras || (sheet.isSubject("external") && sheet.fold < fold.controllers)
+  const hosts = facts.hosts.filter((host) => isKept || needsAttention(facts, host))
   const isCrowded = sheet.shows("control-plane") && sheet.pane.width < widthForRegistry
   const machines = hosts.filter(
     (host) =>
@@ -192,7 +210,6 @@ function placePods(sheet: Sheet, facts: ClusterFacts, host: HostView, area: Area
   const widthMin = sheet.hold(`${host.name} pods`, Math.max(200, ...pods.map((pod) => podWidthMin(sheet, pod))))
   const count = Math.max(1, Math.floor((area.width + gap) / (widthMin + gap)))
   const width = Math.floor((area.width + gap) / count - gap)
-  sheet.rects.set(podAreaId(host.name), { ...area, height: 0 })
   return slots(
     sheet,
     pods.map((pod) => ({ card: podCard(sheet, pod, width), width })),

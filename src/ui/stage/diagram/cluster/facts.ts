@@ -1,9 +1,12 @@
-import type { EtcdView, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
+import type { EtcdView, GraphObject, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Appearance } from "../cards/appearance.ts"
+import { isHealthy } from "../cards/machine-cards.ts"
 import type { Block } from "../layout/block.ts"
+import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { isNamed } from "../named.ts"
 
 /** What the Cluster view is laid out from. */
 export interface ClusterFacts {
@@ -37,8 +40,27 @@ export const podsOn = (facts: ClusterFacts, node: string): readonly Appearance[]
 /** Whether no Pod among these is coming or going. */
 export const areSettled = (pods: readonly Appearance[]): boolean => pods.every(({ object }) => object.look === "ready")
 
-/** The box around the Pods of a node or an area. */
-export const podAreaId = (owner: string): string => `pods-on:${owner}`
+export const apiServerService = "services/default/kubernetes"
+
+/** The keys of the Services that can select Pods. */
+export const podServices = (facts: ClusterFacts): readonly string[] =>
+  withRole(facts, "service").flatMap(({ object: { key, missing } }) =>
+    key === apiServerService || missing ? [] : [key],
+  )
+
+/** The machines and objects that have a fault. */
+export const faultyIds = ({ hosts, graph }: ClusterFacts): readonly string[] => [
+  ...hosts.flatMap((host) => (isHealthy(host) ? [] : host.name)),
+  ...graph.objects.flatMap(({ key, problem, missing }) => (problem || missing ? key : [])),
+]
+
+/** Whether a card is kept when its row folds: a step names it, or it has a fault. */
+export const isEssential = ({ named }: ClusterFacts, { key, problem, missing }: GraphObject): boolean =>
+  Boolean(problem ?? missing) || isNamed(named, key) || named.includes(key.slice(0, key.indexOf("/")))
+
+/** Once controllers fold, a healthy workload keeps its card only if it is the only one. Its Pods stand for it. */
+export const keepsController = (sheet: Sheet, facts: ClusterFacts, workload: GraphObject): boolean =>
+  sheet.fold < fold.controllers || isEssential(facts, workload) || withRole(facts, "workload").length === 1
 
 /** The overview draws at most this many workloads, and as many Services. */
 const summarisedMax = 12

@@ -3,8 +3,7 @@ import type { Entrance, NodePort } from "../../../../worker/protocol/visits.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { portsId } from "../visits/entrance-cards.ts"
 import { allLinks, noVisits, reachedBy, type FlowLink } from "../visits/flow-links.ts"
-import { withRole, type ClusterFacts } from "./facts.ts"
-import { podServices } from "./membership.ts"
+import { podServices, withRole, type ClusterFacts } from "./facts.ts"
 
 export interface Flow {
   readonly links: readonly FlowLink[]

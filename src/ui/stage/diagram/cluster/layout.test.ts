@@ -23,18 +23,17 @@ import {
   type LevelName,
 } from "../fixtures/facts.ts"
 import { layOut } from "../layout/layout.ts"
-import { across, alongLeft, arrowheadOf, pathOf, pointsAlong } from "../layout/wire.ts"
-import { centre, overlaps, segmentsOf, type Rect } from "../rect.ts"
+import { wiringOf } from "../layout/wiring.ts"
+import { centre, overlaps, segmentsOf, type Rect } from "../../../widgets/rect.ts"
 import { allLinks } from "../visits/flow-links.ts"
 import { attachmentLinks } from "./attachment-cards.ts"
-import { podAreaId, summarise, withRole, type ClusterFacts } from "./facts.ts"
+import { summarise, withRole, type ClusterFacts } from "./facts.ts"
 import { flowOf, type Flow } from "./flow.ts"
 import { clusterSubject } from "./layout.ts"
 import { meterCard, metersOf } from "./meters.ts"
 import { placeRequestRows } from "./request-rows.ts"
-import { channelId, floorId, requestWires } from "./request-wires.ts"
+import { floorId } from "./request-links.ts"
 import { serviceCards } from "./service-cards.ts"
-import { startWires } from "./start-wires.ts"
 
 openCatalogue()
 
@@ -60,8 +59,6 @@ const noFlow: Flow = { links: [], reached: new Set(), entrances: [], band: undef
 
 const rect = (x: number, y: number, width: number, height: number): Rect => ({ x, y, width, height })
 const bottomOf = ({ y, height }: Rect) => y + height
-const pointsOf = (text: string) =>
-  text.split(" ").map((pair) => ({ x: Number(pair.split(",")[0]), y: Number(pair.split(",")[1]) }))
 const short = (id: string) => id.replace("/default", "")
 const ends = (wires: readonly { from: string; to: string }[]) =>
   wires.map(({ from, to }) => `${short(from)} → ${short(to)}`)
@@ -70,7 +67,15 @@ function draw(facts: ClusterFacts, direction: Direction = {}, detail?: LevelName
   const sheet = sheetOf(direction, detail, width)
   const drawing = clusterSubject(facts).draw(sheet)
   const box = (id: string) => sheet.boxes.find((each) => each.id === id)
-  return { ...drawing, sheet, box, at: (id: string) => sheet.rects.get(id)!, text: (id: string) => boxText(box(id)) }
+  const { wires } = wiringOf({ ...drawing, boxes: sheet.boxes, rects: sheet.rects }, undefined)
+  return {
+    ...drawing,
+    wires,
+    sheet,
+    box,
+    at: (id: string) => sheet.rects.get(id)!,
+    text: (id: string) => boxText(box(id)),
+  }
 }
 
 describe("the Cluster view", () => {
@@ -90,7 +95,7 @@ describe("the Cluster view", () => {
     expect(at(floorId).y).toBe(bottomOf(node))
     expect(ends(wires)).toEqual(["users → services/web", "services/web → pods/web-1", "services/web → pods/web-2"])
     expect(wires[2]?.points).toEqual([
-      { x: centre(card).x, y: bottomOf(card) },
+      { x: Math.round(centre(card).x), y: bottomOf(card) },
       { x: centre(at(second.key)).x, y: node.y },
       { x: centre(at(second.key)).x, y: at(second.key).y },
     ])
@@ -253,17 +258,18 @@ describe("the way of requests", () => {
     expect(wiresIn(graphOf([service]), 1)).toEqual(["users → junction:users"])
   })
 
-  test("among many Services keeps the wires of those that are visited or named", () => {
-    const others = ["db", "api"].map((name) => [serviceOf(name), podOf(`${name}-1`)] as const)
-    const edges = [selects[0]!, ...others.map(([from, to]) => edgeOf(from, "selects", to))]
-    const facts = {
-      ...visited(graphOf([service, first, ...others.flat()], { edges })),
-      named: ["services/default/api"],
+  test("among many Services with many Pods keeps the wires of those that are visited or named", () => {
+    const onDemand = (replicas: number) => {
+      const others = ["db", "api"].map((name) => ({
+        own: serviceOf(name),
+        pods: Array.from({ length: replicas }, (_, i) => podOf(`${name}-${i}`)),
+      }))
+      const edges = [selects[0]!, ...others.flatMap(({ own, pods }) => pods.map((pod) => edgeOf(own, "selects", pod)))]
+      const graph = graphOf([service, first, ...others.flatMap(({ own, pods }) => [own, ...pods])], { edges })
+      const { wires } = draw({ ...visited(graph), named: ["services/default/api"] })
+      return [...new Set(wires.flatMap(({ from, isOnDemand }) => (isOnDemand ? from : [])))]
     }
-    const { wires, text } = draw(facts)
-    expect(ends(wires.filter(({ isOnDemand }) => isOnDemand))).toEqual(["services/db → pods/db-1"])
-    expect(wires.at(-1)?.colour).toBe(facts.appearances.get("services/default/api")?.colour)
-    expect(text("pods/default/db-1")).toMatch(/^\[B\] db-1/)
+    expect([onDemand(3), onDemand(4)]).toEqual([[], ["services/default/db"]])
   })
 })
 
@@ -333,92 +339,29 @@ describe("the row of Services", () => {
   })
 })
 
-/** A sheet with cards at these places. The Pods are on one node, from (100, 200) on. */
-function sheetWith(cards: Readonly<Record<string, Rect>>) {
-  const sheet = sheetOf()
-  const rows = [[{ spans: [{ type: "status", look: "ready" }] }]] as const
-  for (const [id, place] of Object.entries(cards))
-    sheet.place({ id, frame: "none", rows }, place, id.startsWith("pods/") ? "node-1" : undefined)
-  sheet.rects.set(channelId, rect(0, 140, 900, 40)).set(podAreaId("node-1"), rect(100, 200, 300, 0))
-  return sheet
-}
-const podGrid = {
-  "pods/a": rect(100, 200, 100, 40),
-  "pods/b": rect(206, 200, 100, 40),
-  "pods/c": rect(100, 250, 100, 40),
-  "pods/d": rect(206, 250, 100, 40),
-}
-
-describe("a request's wire", () => {
-  const services = { "services/a": rect(0, 100, 100, 40), "services/b": rect(400, 100, 100, 40) }
-  const pointsFor = (cards: Record<string, Rect>, ...pairs: string[]) => {
-    const links = pairs.map((pair) => ({
-      from: pair.split(" ")[0]!,
-      to: pair.split(" ")[1]!,
-      state: "active" as const,
-    }))
-    return requestWires(sheetWith(cards), factsOf(graphOf([])), { ...noFlow, links }).map(({ points }) => points)
-  }
-
-  test.each([
-    ["from above, if nothing is in the way", ["services/a pods/a"], ["50,140 150,180 150,200"]],
-    ["from a lane at the left", ["services/a pods/c"], ["50,140 91,180 91,266 100,266"]],
-    ["between two columns", ["services/a pods/d"], ["50,140 203,180 203,247 215,247 215,254"]],
-    [
-      "beside another Service's",
-      ["services/a pods/a", "services/b pods/a"],
-      ["50,140 139,180 139,200", "450,140 161,180 161,200"],
-    ],
-    [
-      "in a lane of its own",
-      ["services/a pods/c", "services/b pods/c"],
-      ["50,140 91,180 91,266 100,266", "450,140 85,180 85,266 100,266"],
-    ],
-  ])("enters its Pod %s", (_, pairs, points) => {
-    expect(pointsFor({ ...services, ...podGrid }, ...pairs)).toEqual(points.map(pointsOf))
-  })
-
-  test.each([
-    [20, "50,20 8,40 8,70 50,100"],
-    [-15, "50,20 97,40 97,70 50,100"],
-    [62, "50,20 50,100"],
-  ])("passes a card at %i in a row that it skips", (x, points) => {
-    const cards = { users: rect(0, 0, 100, 20), route: rect(x, 40, 100, 30), ...services }
-    expect(pointsFor(cards, "users services/a")).toEqual([pointsOf(points)])
-  })
-})
-
 describe("a workload's arrows", () => {
-  function arrowsTo(pods: string[], look: Slot["look"] = "starting") {
+  function arrowsTo(count: number, look: Slot["look"] = "starting") {
+    const pods = Array.from({ length: count }, (_, i) => podOf(`web-${i}`))
     const slots: Slot[] = [
-      { pod: "pods/b", look: "starting" },
-      ...pods.map((pod) => ({ pod, look, isLatest: true as const })),
+      { pod: "pods/default/web-old", look },
+      ...pods.map(({ key }) => ({ pod: key, look, isLatest: true as const })),
     ]
-    const sheet = sheetWith({ ...podGrid, "pods/e": rect(400, 200, 100, 40), [web.key]: rect(200, 400, 100, 40) })
-    return startWires(sheet, factsOf(graphOf([{ ...web, slots }])))
+    return draw(factsOf(graphOf([{ ...web, slots }, podOf("web-old"), ...pods])), { show: ["nodes", "workloads"] })
+      .wires
   }
 
-  test("rise to a new Pod from below, or beside the Pods under it", () => {
-    expect(arrowsTo(["pods/c", "pods/a"]).map(({ points }) => points)).toEqual([
-      pointsOf("250,400 170,299 170,290"),
-      pointsOf("250,400 206,299 206,220 198,220"),
-    ])
-  })
-
   test.each([
-    [["pods/c"], "starting", "starts a new Pod", 1, 390],
-    [["pods/d"], "ready", "started this Pod", -1, 390],
-    [["pods/c", "pods/d"], "starting", "starts 2 new Pods", 0, 349.5],
-  ] as const)("to %j, %s, say '%s' on the free side", (pods, look, text, side, y) => {
-    const arrows = arrowsTo([...pods], look)
-    const { label, labelAt } = arrows.at(-1)!
-    expect([label, Math.sign(labelAt!.x - 250), labelAt!.y]).toEqual([text, side, y])
-    expect(arrows.filter((each) => each.label)).toHaveLength(1)
+    [1, "starting", "starts a new Pod"],
+    [1, "ready", "started this Pod"],
+    [2, "starting", "starts 2 new Pods"],
+  ] as const)("to %i Pods that are %s say '%s' once", (count, look, text) => {
+    const arrows = arrowsTo(count, look)
+    expect(arrows).toHaveLength(count)
+    expect(arrows.flatMap(({ label, labelPlace }) => (labelPlace ? label : []))).toEqual([text])
   })
 
   test("are drawn only on demand from the fifth on", () => {
-    const all = [...Object.keys(podGrid), "pods/e"]
-    expect([arrowsTo(all.slice(1))[0]?.isOnDemand, arrowsTo(all)[0]?.isOnDemand]).toEqual([false, true])
+    expect([arrowsTo(4)[0]?.isOnDemand, arrowsTo(5)[0]?.isOnDemand]).toEqual([false, true])
   })
 })
 
@@ -563,39 +506,5 @@ describe("a node's meters", () => {
       capacity: 2,
       parts: [{ amount: 0.25 }, { amount: 0.5 }, ...refused],
     })
-  })
-})
-
-describe("the shape of a wire", () => {
-  test("is level between boxes that face each other, unless it is one of a fan", () => {
-    const from = rect(0, 0, 50, 40)
-    expect([
-      across(from, rect(100, 10, 50, 40)),
-      across(from, rect(100, 11, 50, 40)),
-      across(rect(100, 10, 50, 40), from, true),
-    ]).toEqual(["50,25 100,25", "50,20 100,31", "100,30 50,20"].map(pointsOf))
-    expect(alongLeft(rect(20, 0, 50, 40), rect(30, 60, 50, 40))).toEqual(pointsOf("20,20 11,20 11,80 30,80"))
-  })
-
-  test.each([
-    ["0,0 0,0 0,40", false, "M0 0C0 0 0 40 0 40"],
-    ["0,0 20,40", false, "M0 0C10 0 10 40 20 40"],
-    ["0,0 20,40", true, "M0 0C0 20 20 20 20 40"],
-    ["0,0 0,24 8,24", false, "M0 0C0 0 0 18 0 18C0 24 0 24 4 24C4 24 8 24 8 24"],
-  ])("through %s (vertical: %s) is %s", (points, isVertical, path) => {
-    expect(pathOf({ points: pointsOf(points), isVertical })).toBe(path)
-  })
-
-  test("is followed by points on its curve", () => {
-    expect(pointsAlong({ points: pointsOf("0,0 8,8"), isVertical: true })).toEqual(pointsOf("0,0 4,4 8,8"))
-  })
-
-  test.each([
-    [{}, "M20 40l-6 -3.5l0 7z"],
-    [{ isVertical: true }, "M20 40l-3.5 -6l7 0z"],
-    [{ isBlocked: true }, "M20 48l-4 0l0 -16l4 0z"],
-    [{ isBlocked: true, isBlockedAtStart: true }, "M0 -8l4 0l0 16l-4 0z"],
-  ])("with %j ends in %s", (more, path) => {
-    expect(arrowheadOf({ points: pointsOf("0,0 20,40"), ...more })).toBe(path)
   })
 })

@@ -1,22 +1,21 @@
 import { callLinks } from "../call-links.ts"
-import { densities, level } from "../layout/density.ts"
+import { densities, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { placeTiles } from "../overview/layout.ts"
-import type { Size } from "../rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 import { centresIn, hasAreas, placeAreas, regionsOf } from "./areas.ts"
 import { attachmentLinks, placeAttachments } from "./attachment-cards.ts"
 import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
-import { withRole, type ClusterFacts } from "./facts.ts"
+import { faultyIds, withRole, type ClusterFacts } from "./facts.ts"
 import { flowOf, type Flow } from "./flow.ts"
 import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
-import { withTags } from "./membership.ts"
 import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
 import { placeRequestRows } from "./request-rows.ts"
-import { channelId, floorId, requestWires } from "./request-wires.ts"
-import { startWires } from "./start-wires.ts"
+import { channelId, floorId, requestLinks } from "./request-links.ts"
+import { startLinks } from "./start-links.ts"
 import { placeWorkloads } from "./workload-row.ts"
 
 const widthMax = 1600
@@ -57,15 +56,16 @@ export function clusterSubject(facts: ClusterFacts): Subject {
   const taints = [...nodes.values()].reduce((total, node) => total + node.taints.length, 0)
   const unready = graph.objects.filter(({ look }) => look !== "ready").length + graph.unscheduled
   const cards = graph.objects.length + hosts.length + visits.sources.length + visits.entrances.length
-  const tagged = withTags(facts)
   return {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : `cards ${facts.openNode?.name}`,
-    keptInView: facts.openNode ? [`${facts.openNode.name}:disk`, facts.openNode.name] : [],
+    scales: foldingScales,
+    keptInView: facts.openNode
+      ? [`${facts.openNode.name}:disk`, facts.openNode.name]
+      : [...faultyIds(facts), ...visits.sources.map(({ id }) => id)],
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
-    links: (t, rects) => [...attachmentLinks(t, facts, rects), ...callLinks(t, facts, rects)],
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
-    draw: (sheet) => drawCluster(sheet, sheet.shows("services") && !hasAreas(sheet, facts) ? tagged : facts),
+    draw: (sheet) => drawCluster(sheet, facts),
   }
 }
 
@@ -86,7 +86,15 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
     ? before
     : Math.max(0, Math.min(extraGapMax, Math.floor((sheet.pane.height - heightWith(0)) / 8)))
   const size = placeRows(sheet, facts, flow, sheet.remember("extra gap", extraGap))
-  return { ...size, wires: [...requestWires(sheet, facts, flow), ...startWires(sheet, facts), ...sheet.wires] }
+  const { t, rects } = sheet
+  const links = [
+    ...requestLinks(sheet, facts, flow),
+    ...startLinks(sheet, facts),
+    ...sheet.links,
+    ...attachmentLinks(t, facts, rects),
+    ...callLinks(t, facts, rects),
+  ]
+  return { ...size, links }
 }
 
 const widthOf = ({ pane }: Sheet, { overview }: ClusterFacts): number =>

@@ -1,4 +1,5 @@
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
+import type { Appearance } from "../cards/appearance.ts"
 import { isHealthy, machineMarks } from "../cards/machine-cards.ts"
 import { nodeFooter, nodeHeading, type Worker } from "../cards/node-cards.ts"
 import { podCard, podHeight, podWidthMin } from "../cards/pod-card.ts"
@@ -7,10 +8,10 @@ import { phrase, row, text, type Card } from "../layout/content.ts"
 import { level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import { isNamed } from "../named.ts"
-import { areSettled, podAreaId, podsOn, type ClusterFacts } from "./facts.ts"
-import { podServices } from "./membership.ts"
+import { areSettled, podServices, podsOn, type ClusterFacts } from "./facts.ts"
+import { foldPods } from "./folded-pods.ts"
 import { meterCard, metersOf, type Meter } from "./meters.ts"
 
 /** Three nodes still stand in a row on a phone. More than three wrap sooner. Each includes a gap. */
@@ -130,7 +131,7 @@ export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headro
     y += height + gap
   }
   // An open node takes a whole row.
-  if (open) sheet.wires.push(...open.place({ ...open, x: area.x, y }, undefined))
+  if (open) sheet.links.push(...open.place({ ...open, x: area.x, y }, undefined))
   return Math.max(0, y + (open?.height ?? -gap) - area.y)
 }
 
@@ -216,13 +217,21 @@ function placePods(
   const { level: current, cardGap } = sheet.density
   const pods = podsOn(facts, name)
   const narrow = Math.floor((area.width + podColumnGap) / count - podColumnGap)
-  const items = pods.map((pod) => {
-    const showsProblem = !isRemoved && !isUnreachable(pod.object)
+  const saysOwnState = ({ object }: Appearance): boolean => !isRemoved && !isUnreachable(object)
+  const { single, shared } = foldPods(
+    sheet,
+    facts,
+    name,
+    pods,
+    (pod) => saysOwnState(pod) && Boolean(pod.object.problem),
+  )
+  const items = single.map((pod) => {
+    const showsProblem = saysOwnState(pod)
     const needsRow = (current >= level.dense && showsProblem && pod.object.problem) || podWidthMin(sheet, pod) > narrow
     const width = needsRow ? area.width : narrow
     return { card: podCard(sheet, pod, width, { showsProblem }), width }
   })
-  sheet.rects.set(podAreaId(name), { ...area, height: 0 })
+  items.push(...shared.map((card) => ({ card, width: sheet.naturalWidth(card) > narrow ? area.width : narrow })))
   const columns = Array.from({ length: count }, (_, i) => i * (narrow + podColumnGap))
   const height = slots(sheet, items, area, {
     name,

@@ -1,12 +1,11 @@
 import type { Appearance } from "../cards/appearance.ts"
 import { objectCard } from "../cards/object-card.ts"
 import { present, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
-import { summarise, withRole, type ClusterFacts } from "./facts.ts"
+import { apiServerService, isEssential, summarise, withRole, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
-import { apiServerService } from "./membership.ts"
 import { label } from "./row-label.ts"
 
 /** With more Services than this, their cards drop ports and selectors when space is short. */
@@ -35,10 +34,14 @@ export function serviceCards(sheet: Sheet, facts: ClusterFacts, flow: Flow, widt
   const hasRoomForBuiltIn =
     all.length === 1 && !flow.band && density.level <= level.tight && !sheet.isPicked("services")
   const showsBuiltIn = hasRoomForBuiltIn || isNamed(facts.named, apiServerService)
-  const { shown, omitted } = summarise(facts, showsBuiltIn ? all : all.filter((each) => !isBuiltIn(each)))
+  const listed = showsBuiltIn ? all : all.filter((each) => !isBuiltIn(each))
+  const isBystander = ({ object }: Appearance): boolean =>
+    !flow.reached.has(object.key) && !isEssential(facts, object) && listed.length > detailedMax
+  const { shown } = summarise(facts, sheet.fold < fold.services ? listed : listed.filter((each) => !isBystander(each)))
+  const omitted = listed.length - shown.length
   const areMany = shown.length > Math.min(detailedMax, width / detailedWidthMin)
   const isBrief = density.level >= (!areMany ? level.dense : sheet.isPicked("services") ? level.tight : level.snug)
-  const showsKind = shown.length <= detailedMax || density.level === level.spacious
+  const showsKind = listed.length <= detailedMax || density.level === level.spacious
   const cards = shown.map((service) => {
     const lacksQuorum = isBuiltIn(service) && facts.etcd?.state === "noQuorum"
     const object = lacksQuorum ? { ...service.object, look: "notReady" as const } : service.object

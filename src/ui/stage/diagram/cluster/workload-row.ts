@@ -12,13 +12,13 @@ import {
 import { podCard, podHeight } from "../cards/pod-card.ts"
 import { flow, lineWidth, slots, wrap, type Area } from "../layout/arrange.ts"
 import { icon, phrase, present, row, text, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
 import { placeOverviewTray } from "../overview/layout.ts"
 import { factText } from "../scene.ts"
 import { attachmentCards, attachmentGap } from "./attachment-cards.ts"
-import { isUnobserved, summarise, withRole, type ClusterFacts } from "./facts.ts"
+import { isUnobserved, keepsController, summarise, withRole, type ClusterFacts } from "./facts.ts"
 import { workersOf } from "./node-grid.ts"
 import { label } from "./row-label.ts"
 
@@ -69,10 +69,19 @@ export function placeWorkloads(sheet: Sheet, facts: ClusterFacts, area: Area): n
 
 function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): readonly Item[] {
   const { t, density } = sheet
-  const { shown, omitted } = summarise(facts, sheet.shows("workloads") ? withRole(facts, "workload") : [])
-  const revisions = sheet.shows("replicasets") ? withRole(facts, "revision") : []
-  const isBrief = shown.length > detailedMax
-  const hasHeading = density.level >= level.snug && isBrief && shown.every(({ object }) => object.kind === "Deployment")
+  const workloads = sheet.shows("workloads") ? withRole(facts, "workload") : []
+  const { shown, omitted } = summarise(
+    facts,
+    workloads.filter(({ object }) => keepsController(sheet, facts, object)),
+  )
+  const revisions = (sheet.shows("replicasets") ? withRole(facts, "revision") : []).filter(
+    ({ object }) => sheet.fold < fold.extras || sheet.isSubject("replicasets") || isNamed(facts.named, object.key),
+  )
+  const isBrief = shown.length > detailedMax || sheet.fold >= fold.extras
+  const hasHeading =
+    density.level >= level.snug &&
+    shown.length > detailedMax &&
+    shown.every(({ object }) => object.kind === "Deployment")
   const itemOf = (card: Card, slack = 0): Item => ({
     width: Math.min(widthMax, 420, sheet.hold(`${card.id} width`, sheet.naturalWidth(card), slack)),
     place: (area) => sheet.place(card, { ...area, height: sheet.oneLineHeight }).height,
@@ -80,14 +89,14 @@ function workloadItems(sheet: Sheet, facts: ClusterFacts, widthMax: number): rea
   const attachments = attachmentCards(sheet, facts).map((card) => itemOf(card, 8))
   if (shown.length === 0 && attachments.length === 0) {
     const empty = label(sheet, "no-workloads", t("views>cluster>noWorkloads"))
-    return !sheet.shows("workloads") || withRole(facts, "pod").length > 0 || isUnobserved(facts)
+    return !sheet.shows("workloads") || workloads.length > 0 || withRole(facts, "pod").length > 0 || isUnobserved(facts)
       ? []
       : [itemOf({ ...empty, frame: "tray" })]
   }
   const items = shown.map((workload) => {
     const { key } = workload.object
     const owned = revisions.filter(({ object }) => object.workload === key && object.revision?.stage !== "retired")
-    const isSpare = isBrief || (density.level >= level.dense && shown.length > 1)
+    const isSpare = shown.length > detailedMax || (density.level >= level.dense && shown.length > 1)
     const hidesSingle = isSpare && !owned.some(({ object }) => isNamed(facts.named, object.key))
     if (owned.length > (hidesSingle ? 1 : 0)) return ownerItem(sheet, workload, owned.slice(-revisionsMax), widthMax)
     return itemOf(

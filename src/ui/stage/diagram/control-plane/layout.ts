@@ -17,9 +17,9 @@ import { icon, phrase, present, row, text, type Card } from "../layout/content.t
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { arrowLength } from "../layout/wire.ts"
+import { arrowLength } from "../../../widgets/wires/shape.ts"
 import { etcdMemberCard, etcdSummary } from "./etcd-cards.ts"
-import { controlPlaneWires } from "./routes.ts"
+import { controlPlaneLinks } from "./links.ts"
 
 export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "leases" | "servers"> {
   readonly hosts: readonly HostView[]
@@ -74,7 +74,7 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
     ? sheet.place(note, { ...area, y, width: Math.min(area.width, pane.width - 2 * margin) }).height
     : 0
   const height = y + sheet.hold("note", noteHeight) + margin
-  return { width: area.width + 2 * margin, height, wires: controlPlaneWires(hosts, facts, sheet.rects) }
+  return { width: area.width + 2 * margin, height, links: controlPlaneLinks(hosts, facts, (id) => sheet.rects.has(id)) }
 }
 
 /** A worker's kubelet, if it reaches the API servers through the load balancer. */

@@ -2,7 +2,7 @@
 import { derived, memoised } from "../../../../core/base/memo.ts"
 import { packed, type Block } from "../layout/block.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import type { Size } from "../rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 import { componentsOf, type Graph } from "./graph.ts"
 import { cachedRanking, layered, type Arrangement, type Contents } from "./layered.ts"
 import { fullestOf } from "./ranks.ts"

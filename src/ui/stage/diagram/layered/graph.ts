@@ -1,5 +1,5 @@
 import { groupBy } from "../../../../core/base/group.ts"
-import type { Link } from "../layout/router.ts"
+import type { Link } from "../layout/wire.ts"
 
 export interface GraphNode {
   readonly id: string

@@ -4,13 +4,13 @@ import { derived } from "../../../../core/base/memo.ts"
 import type { Block } from "../layout/block.ts"
 import type { Card } from "../layout/content.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import type { Wire } from "../layout/wire.ts"
-import type { Rect, Size } from "../rect.ts"
+import type { Link } from "../layout/wire.ts"
+import type { Rect, Size } from "../../../widgets/rect.ts"
 import type { Graph } from "./graph.ts"
 import { centresOf, lengthOf, type Slot, type Strip } from "./offsets.ts"
 import { hopsOf, orderedRanks } from "./order.ts"
 import { rankingOf, type Item, type Ranking, type RankOptions } from "./ranks.ts"
-import { wiresOf, type Extent, type Placed } from "./wires.ts"
+import { withLanes, type Extent, type Placed } from "./lanes.ts"
 
 export interface Arrangement extends RankOptions {
   readonly isVertical: boolean
@@ -109,7 +109,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
     { start: 0, end: bands.at(-1)?.end ?? 0 },
   )
 
-  function place(origin: Rect, parent: string | undefined): readonly Wire[] {
+  function place(origin: Rect, parent: string | undefined): readonly Link[] {
     const [alongOrigin, acrossOrigin] = isVertical ? [origin.y, origin.x] : [origin.x, origin.y]
     const shifted = ({ start, end }: Extent, by: number): Extent => ({ start: start + by, end: end + by })
     const ranks = orderedRanks(ranking, {
@@ -160,7 +160,7 @@ export function layered(sheet: Sheet, graph: Graph, { blocks, titleOf }: Content
         return block?.place(rectOf(own, { start, end: start + size }), isFramed ? subjectOf(area) : parent) ?? []
       })
     })
-    return [...inner, ...wiresOf(graph.links, ranking.routes, { placed, rects: sheet.rects, isVertical })]
+    return [...inner, ...withLanes(graph.links, ranking.routes, { placed, rects: sheet.rects, isVertical })]
   }
 
   return { width: whole.width, height: whole.height, place }

@@ -30,14 +30,14 @@ import type { ClusterFacts } from "../cluster/facts.ts"
 import { clusterSubject } from "../cluster/layout.ts"
 import { controlPlaneSubject } from "../control-plane/layout.ts"
 import { displayOf, type Display } from "../direction.ts"
-import { contains, faultsOf, spansOf, textsOf } from "../fixtures/layout-faults.ts"
+import { faultsOf, spansOf, textsOf } from "../fixtures/layout-faults.ts"
 import { machineSubject } from "../machine/layout.ts"
 import { systemOfGraph, type MapFacts } from "../map/facts.ts"
 import { networkSubject } from "../network/layout.ts"
 import { capacityOf } from "../overview/grid.ts"
 import { gridOf } from "../overview/layout.ts"
 import { podSubject } from "../pod/layout.ts"
-import { overlaps, segmentsOf, type Size } from "../rect.ts"
+import { contains, overlaps, segmentsOf, type Size } from "../../../widgets/rect.ts"
 import { noVisits } from "../visits/flow-links.ts"
 import { level } from "./density.ts"
 import { layOut, type Layout, type Subject } from "./layout.ts"
@@ -426,14 +426,7 @@ describe("five Deployments, five Services and a dead node above the terminal", (
     expect(layout.boxes.flatMap(textsOf).filter((text) => text.includes("12:07:40"))).toHaveLength(1)
   })
 
-  test("each Service shares a letter with its Pods, and only a named one keeps its wires", () => {
-    const lettersOf = (name: string): string =>
-      layout.boxes
-        .filter(({ id }) => id.includes(name))
-        .flatMap(spansOf)
-        .map((span) => (span.type === "tag" ? span.text : ""))
-        .join("")
-    expect(names.map(lettersOf)).toEqual(["AAAA", "BBBB", "CCCC", "DDDD", "EEEE"])
+  test("only a named Service keeps its wires", () => {
     const wired = layout.wires.filter(({ isOnDemand }) => !isOnDemand).map(({ from }) => from)
     expect(new Set(wired)).toEqual(new Set(["services/default/cache"]))
   })

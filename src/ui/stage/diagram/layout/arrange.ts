@@ -1,5 +1,5 @@
 // The three ways in which views arrange cards.
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import type { Card } from "./content.ts"
 import type { Sheet } from "./sheet.ts"
 

@@ -1,16 +1,15 @@
 // Parts of a picture whose size is known before they have a place, so that a layout can compare arrangements.
-import type { Point, Rect, Size } from "../rect.ts"
+import type { Point, Rect, Size } from "../../../widgets/rect.ts"
 import type { Card } from "./content.ts"
 import type { Subject } from "./layout.ts"
-import { routeLinks } from "./router.ts"
 import { groupId, type Sheet } from "./sheet.ts"
-import type { Wire } from "./wire.ts"
+import type { Link } from "./wire.ts"
 
 export interface Block extends Size {
   /** Whether it takes the width of its widest neighbour in a column. */
   readonly stretches?: boolean
-  /** Places its boxes, and returns its wires. `parent` is the subject of the group around it. */
-  readonly place: (rect: Rect, parent: string | undefined) => readonly Wire[]
+  /** Places its boxes, and returns its links. `parent` is the subject of the group around it. */
+  readonly place: (rect: Rect, parent: string | undefined) => readonly Link[]
 }
 
 /** `cardAt` gives the card for a width, which may be more than was asked for. */
@@ -68,8 +67,6 @@ const moved = <T extends Point>(point: T, by: Point): T => ({ ...point, x: point
 export function nested(sheet: Sheet, subject: Subject, width: number): Block {
   const inner = sheet.inset(width)
   const drawing = subject.draw(inner)
-  const routed = (): readonly Wire[] =>
-    routeLinks(subject.links?.(sheet.t, inner.rects) ?? [], { ...drawing, boxes: inner.boxes, rects: inner.rects })
   return {
     width: drawing.width,
     height: drawing.height,
@@ -78,10 +75,9 @@ export function nested(sheet: Sheet, subject: Subject, width: number): Block {
       for (const box of inner.boxes)
         sheet.boxes.push({ ...box, rect: moved(box.rect, origin), parent: box.parent ?? outer })
       for (const [id, rect] of inner.rects) sheet.rects.set(id, moved(rect, origin))
-      return [...drawing.wires, ...routed()].map((wire) => ({
-        ...wire,
-        points: wire.points.map((point) => moved(point, origin)),
-        labelAt: wire.labelAt && moved(wire.labelAt, origin),
+      return drawing.links.map(({ lane, ...link }) => ({
+        ...link,
+        lane: lane && { ...lane, points: lane.points.map((point) => moved(point, origin)) },
       }))
     },
   }

@@ -65,15 +65,6 @@ export interface BadgeSpan {
   readonly icon?: IconName | undefined
 }
 
-/** A Service's letter, on its own card and on those of the Pods that it selects. */
-export interface TagSpan {
-  readonly type: "tag"
-  readonly text: string
-  readonly colour: string | undefined
-  /** False on a Pod that is not a ready endpoint. */
-  readonly isActive: boolean
-}
-
 export interface BarPart {
   readonly amount: number
   /** Without one, the part is grey. */
@@ -121,7 +112,6 @@ export interface TallySpan {
 export type Span =
   | SlotsSpan
   | TallySpan
-  | TagSpan
   | TextSpan
   | BadgeSpan
   | {
@@ -190,7 +180,7 @@ export interface Card {
   readonly lead?: Span | undefined
   readonly frame: Frame
   readonly marks?: readonly Mark[] | undefined
-  /** The colour of its release. */
+  /** The colour of its version. */
   readonly colour?: string | undefined
   /** Has almost no padding above and below. */
   readonly isFlat?: boolean | undefined

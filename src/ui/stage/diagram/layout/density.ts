@@ -29,10 +29,24 @@ export const densities: readonly [Density, ...Density[]] = [
   { level: level.packed, margin: 8, gap: 8, cardGap: 4, padX: 5, padY: 3, body: 13, small: textSizeMin },
 ]
 
+/** What a view leaves out when its lowest level of detail does not fit. Each step includes those before it. */
+export const fold = {
+  none: 0,
+  /** The registry, the cloud, ReplicaSets and other cards that are not the subject. */
+  extras: 1,
+  /** Pods become slots. */
+  pods: 2,
+  /** Healthy workloads, and the control plane. */
+  controllers: 3,
+  /** The Services that no request passes. */
+  services: 4,
+} as const
+
 /** A level of detail, and how much the whole view is enlarged. */
 export interface Scale {
   readonly level: number
   readonly zoom: number
+  readonly fold?: number | undefined
 }
 
 /** From the most generous to the most compact. A view takes the first at which it fits. */
@@ -49,4 +63,14 @@ export const scales: readonly Scale[] = [
   { level: level.tight, zoom: 1 },
   { level: level.dense, zoom: 1 },
   { level: level.packed, zoom: 1 },
+]
+
+/** For a view that can fold. */
+export const foldingScales: readonly Scale[] = [
+  ...scales,
+  ...[fold.extras, fold.pods, fold.controllers, fold.services].map((each) => ({
+    level: level.packed,
+    zoom: 1,
+    fold: each,
+  })),
 ]

@@ -1,4 +1,4 @@
-import { centre, overlaps, type Point, type Rect, type Size } from "../rect.ts"
+import { centre, overlaps, type Point, type Rect, type Size } from "../../../widgets/rect.ts"
 
 /** The distance that a note keeps from cards. */
 const clearance = 3

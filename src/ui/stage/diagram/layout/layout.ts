@@ -1,14 +1,14 @@
 import type { Text } from "../../../../messages/format.ts"
 import type { Display } from "../direction.ts"
-import type { Rect, Size } from "../rect.ts"
+import type { Rect, Size } from "../../../widgets/rect.ts"
 import { densities, level, scales, type Scale } from "./density.ts"
-import { routeLinks, type Link } from "./router.ts"
 import { groupId, Sheet, type Box, type Memory } from "./sheet.ts"
-import type { Wire } from "./wire.ts"
+import type { Link } from "./wire.ts"
+import { wiringOf, type Wiring } from "./wiring.ts"
 
 /** What a view reports after it has placed its boxes. */
 export interface Drawing extends Size {
-  readonly wires: readonly Wire[]
+  readonly links: readonly Link[]
 }
 
 /** One view of one state of the cluster. */
@@ -21,10 +21,10 @@ export interface Subject {
   readonly key?: string
   /** The most detail that the view has, if not all. */
   readonly firstLevel?: (pane: Size) => number
-  /** Wires that have no lane of their own. They are routed around the cards once those have their places. */
-  readonly links?: (t: Text, rects: ReadonlyMap<string, Rect>) => readonly Link[]
-  /** Its own steps of detail and zoom, if not the usual ones. They also replace the zoom of presentation mode. */
+  /** Its own steps of detail and zoom, if not the usual ones. */
   readonly scales?: readonly Scale[]
+  /** Whether those fill a projector, and so replace the zoom of presentation mode. Such a view keeps no places free. */
+  readonly fillsPane?: boolean
   /** The cards that the camera shows where the view does not fit, the most important first. */
   readonly keptInView?: readonly string[]
   /** What the narrator and the Outline say before the cards. */
@@ -35,16 +35,21 @@ export interface Subject {
   readonly comfortableWidth: (pane: Size) => number
 }
 
-export interface Layout extends Drawing, Scale {
+/** A view whose boxes have their places. */
+interface Placement extends Drawing, Scale {
   /** Groups come before their cards. */
   readonly boxes: readonly Box[]
   readonly rects: ReadonlyMap<string, Rect>
+  /** See `Sheet`. */
+  readonly folded: ReadonlyMap<string, string>
   readonly fits: boolean
   readonly memory: Memory
   readonly key: string
   readonly load: number
   readonly pane: Size
 }
+
+export type Layout = Placement & Wiring
 
 export interface Viewport {
   readonly t: Text
@@ -56,36 +61,35 @@ export interface Viewport {
 const wasteMax = 60
 /** A pane that grows by more than this, as when the terminal closes, is laid out again. */
 export const growthMax = 60
-const mostCompact: Scale = { level: level.packed, zoom: 1 }
 const noMemory: Memory = new Map()
 
 /**
  * A pure function of the facts, the previous layout and the viewport. Cards stay in place while everything fits. If it
- * does not, the view drops detail; if it never does, it is larger than its pane and the user pans.
+ * does not, the view drops detail and then folds; if it never fits, it is larger than its pane and the user pans.
  */
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
-  const layout = placeBoxes(subject, previous, viewport)
-  const links = subject.links?.(viewport.t, layout.rects) ?? []
-  if (links.length === 0) return layout
-  return { ...layout, wires: [...layout.wires, ...routeLinks(links, layout)] }
+  const placement = placeBoxes(subject, previous, viewport)
+  return { ...placement, ...wiringOf(placement, previous?.routing) }
 }
 
-function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
+function placeBoxes(subject: Subject, previous: Placement | undefined, viewport: Viewport): Placement {
   const { pane, display } = viewport
   const { load } = subject
   const firstLevel = subject.firstLevel?.(pane) ?? level.spacious
   const comfortableWidth = subject.comfortableWidth(pane)
   const key = [subject.key, pane.width, display.parts, display.facts].join(" ")
-  const draw = ({ level: detail, zoom }: Scale, memory: Memory, reserve: number): Layout => {
+  const draw = ({ level: detail, zoom, fold }: Scale, memory: Memory, reserve: number): Placement => {
     const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }
     const density = densities[detail] ?? densities[0]
-    const sheet = new Sheet({ ...viewport, pane: room, density, previous: memory, reserve })
+    const sheet = new Sheet({ ...viewport, pane: room, density, fold, previous: memory, reserve })
     const drawing = subject.draw(sheet)
     return {
       ...drawing,
       boxes: inReadingOrder(sheet.boxes, subject),
-      rects: sheet.rects,
+      rects: withFolded(sheet),
+      folded: sheet.folded,
       level: detail,
+      fold,
       zoom,
       fits: drawing.height <= room.height && drawing.width <= room.width,
       memory: sheet.memory,
@@ -95,15 +99,15 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
     }
   }
   // Where nothing fits, several of the ways below end at the most compact scale.
-  const attempts = new Map<string, Layout>()
-  const attempt = (scale: Scale, memory: Memory, reserve: number): Layout => {
+  const attempts = new Map<string, Placement>()
+  const attempt = (scale: Scale, memory: Memory, reserve: number): Placement => {
     if (memory.size > 0) return draw(scale, memory, reserve)
-    const name = `${scale.level} ${scale.zoom} ${reserve}`
+    const name = `${scale.level} ${scale.zoom} ${scale.fold} ${reserve}`
     const layout = attempts.get(name) ?? draw(scale, memory, reserve)
     attempts.set(name, layout)
     return layout
   }
-  const firstThatFits = (candidates: readonly Scale[], reserve: number): Layout | undefined => {
+  const firstThatFits = (candidates: readonly Scale[], reserve: number): Placement | undefined => {
     for (const scale of candidates) {
       // At the two most compact levels, a free place is not worth the detail that it costs.
       const layout = attempt(scale, noMemory, scale.level >= level.dense ? reserve - 1 : reserve)
@@ -112,13 +116,16 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
     return undefined
   }
   const isCurrent = (scale: Scale): boolean =>
-    previous?.key === key && scale.level === previous.level && scale.zoom === previous.zoom
+    previous?.key === key &&
+    scale.level === previous.level &&
+    scale.zoom === previous.zoom &&
+    scale.fold === previous.fold
   const isWideEnough = ({ zoom }: Scale): boolean => zoom === 1 || pane.width / zoom >= comfortableWidth
   const usable = (subject.scales ?? scales).filter(
     (scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)),
   )
-  const fresh = (from = 0): Layout | undefined => firstThatFits(usable.slice(from), 1)
-  const overflowing = (): Layout => attempt(mostCompact, noMemory, 0)
+  const fresh = (from = 0): Placement | undefined => firstThatFits(usable.slice(from), 1)
+  const overflowing = (): Placement => attempt(usable.at(-1) ?? { level: level.packed, zoom: 1 }, noMemory, 0)
 
   const current = usable.findIndex(isCurrent)
   if (previous?.key !== key || pane.height > previous.pane.height + growthMax) return fresh() ?? overflowing()
@@ -130,11 +137,20 @@ function placeBoxes(subject: Subject, previous: Layout | undefined, viewport: Vi
   if (unchanged.fits) return unchanged
   if (previous.fits) return fresh(current) ?? overflowing()
   // A view with its own scales keeps no places free.
-  if (subject.scales && !hasMoreSpace) return unchanged
+  if (subject.fillsPane && !hasMoreSpace) return unchanged
   // The places that were kept free may be all that makes the view too high.
   const compact = overflowing()
   if (compact.fits || hasMoreSpace) return fresh() ?? compact
   return compact.height < unchanged.height - wasteMax ? compact : unchanged
+}
+
+/** What is folded into a card has that card's place. */
+function withFolded({ rects, folded }: Sheet): ReadonlyMap<string, Rect> {
+  for (const [key, id] of folded) {
+    const rect = rects.get(id)
+    if (rect) rects.set(key, rect)
+  }
+  return rects
 }
 
 /** Groups first, as React Flow requires. Then the cards, group by group, each group's heading before the rest. */

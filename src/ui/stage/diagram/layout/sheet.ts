@@ -1,11 +1,11 @@
 import type { Text } from "../../../../messages/format.ts"
 import { diagramParts, type DiagramPart } from "../../../../world/scenarios/direction.ts"
 import { isSubject, type Display } from "../direction.ts"
-import type { Rect, Size } from "../rect.ts"
+import type { Rect, Size } from "../../../widgets/rect.ts"
 import type { Card } from "./content.ts"
 import type { Density } from "./density.ts"
 import { lineHeightOf, phraseGap, rowWidth, spanWidth, typeset, type Line } from "./typeset.ts"
-import type { Wire } from "./wire.ts"
+import type { Link } from "./wire.ts"
 
 export interface Padding {
   readonly left: number
@@ -33,6 +33,8 @@ export interface SheetOptions {
   readonly pane: Size
   readonly display: Display
   readonly density: Density
+  /** One of `fold`. */
+  readonly fold?: number | undefined
   readonly previous: Memory
   /** How many more Pods should fit into each node without moving anything. */
   readonly reserve: number
@@ -53,22 +55,26 @@ export class Sheet {
   readonly pane: Size
   readonly display: Display
   readonly density: Density
+  readonly fold: number
   readonly reserve: number
   readonly isInset: boolean
   readonly boxes: Box[] = []
   /** Where wires and messages start and end, by id. A group's rectangle replaces that of its heading. */
   readonly rects = new Map<string, Rect>()
   /** Those inside open cards, which are drawn with the view's own. */
-  readonly wires: Wire[] = []
+  readonly links: Link[] = []
+  /** By the key of an object that is folded into another card, the ID of that card. */
+  readonly folded = new Map<string, string>()
   readonly memory = new Map<string, number>()
   readonly #previous: Memory
 
-  constructor({ t, pane, display, density, previous, reserve, isInset = false }: SheetOptions) {
+  constructor({ t, pane, display, density, fold = 0, previous, reserve, isInset = false }: SheetOptions) {
     this.isInset = isInset
     this.t = t
     this.pane = pane
     this.display = display
     this.density = density
+    this.fold = fold
     this.reserve = reserve
     this.#previous = previous
   }
@@ -200,7 +206,7 @@ export class Sheet {
 
   /** The height that `draw` needs, without placing anything. */
   measure(draw: (sheet: Sheet) => number): number {
-    const { t, pane, display, density, reserve, isInset } = this
-    return draw(new Sheet({ t, pane, display, density, reserve, isInset, previous: this.#previous }))
+    const { t, pane, display, density, fold, reserve, isInset } = this
+    return draw(new Sheet({ t, pane, display, density, fold, reserve, isInset, previous: this.#previous }))
   }
 }

@@ -45,8 +45,6 @@ export function spanWidth(span: Span): number {
         (span.tone === "flag" ? 10 : 8) +
         (span.icon ? statusSize + spanGap : 0)
       )
-    case "tag":
-      return 8 + 8 * span.text.length
     case "icon":
     case "ring":
       return span.size

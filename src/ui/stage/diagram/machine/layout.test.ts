@@ -4,9 +4,10 @@ import { translateMessage as t } from "../../../../messages/format.ts"
 import type { MachineFile, MachinePart, MachineProcess } from "../../../../worker/protocol/machine.ts"
 import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import { boxText, hostOf, rowsText, sheetOf } from "../fixtures/facts.ts"
+import { wiringOf } from "../layout/wiring.ts"
 import { fileCard, processCard } from "./cards.ts"
 import { chooserId, machineSubject } from "./layout.ts"
-import { callLinks } from "./wires.ts"
+import { callLinks } from "./links.ts"
 
 openCatalogue()
 
@@ -95,7 +96,8 @@ describe("the layout", () => {
       const { x, y, width: across, height } = sheet.rects.get(id)!
       return { left: x, top: y, right: x + across, bottom: y + height }
     }
-    return { ...drawing, sheet, edges }
+    const { wires } = wiringOf({ ...drawing, boxes: sheet.boxes, rects: sheet.rects }, undefined)
+    return { ...drawing, wires, sheet, edges }
   }
   const ids = [
     "a",

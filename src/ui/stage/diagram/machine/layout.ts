@@ -12,7 +12,7 @@ import { rowWidth } from "../layout/typeset.ts"
 import { machineSentences } from "../machine-text.ts"
 import { sentences } from "../scene.ts"
 import { fileCard, processCard } from "./cards.ts"
-import { callLinks, fileWires } from "./wires.ts"
+import { callLinks, fileLinks } from "./links.ts"
 
 export interface DrawnMachine extends MachineDetail {
   readonly host: HostView
@@ -51,15 +51,14 @@ export const machineSubject = (machines: readonly DrawnMachine[], hasChooser: bo
     ),
   ),
   comfortableWidth: () => 720,
-  links: () => callLinks(machines),
   draw(sheet) {
     const { margin } = sheet.density
     const width = Math.min(widthMax, sheet.pane.width)
     const area = { x: margin, y: margin + (hasChooser ? chooser.height + 6 : 0), width: width - 2 * margin }
     if (hasChooser) sheet.rects.set(chooserId, { x: margin, y: margin, ...chooser })
     const { bottom, isWide } = placeMachines(sheet, machines, area)
-    const wires = machines.flatMap((machine) => fileWires(sheet, machine, isWide))
-    return { width, height: bottom + margin, wires } satisfies Drawing
+    const links = [...machines.flatMap((machine) => fileLinks(sheet, machine, isWide)), ...callLinks(machines)]
+    return { width, height: bottom + margin, links } satisfies Drawing
   },
 })
 

@@ -1,7 +1,7 @@
 import type { Block } from "../layout/block.ts"
 import type { Drawing } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { overlaps, segmentsOf, type Point } from "../rect.ts"
+import { overlaps, segmentsOf, type Point } from "../../../widgets/rect.ts"
 
 const gridStep = 8
 const clearance = 8
@@ -10,7 +10,10 @@ const clearance = 8
 export function withAside(sheet: Sheet, drawing: Drawing, card: Block): Drawing {
   const { margin } = sheet.density
   const { width, height } = card
-  const taken = [...sheet.boxes.map(({ rect }) => rect), ...drawing.wires.flatMap(({ points }) => segmentsOf(points))]
+  const taken = [
+    ...sheet.boxes.map(({ rect }) => rect),
+    ...drawing.links.flatMap(({ lane }) => segmentsOf(lane?.points ?? [])),
+  ]
   const isFree = ({ x, y }: Point): boolean => {
     const around = { x: x - clearance, y: y - clearance, width: width + 2 * clearance, height: height + 2 * clearance }
     return !taken.some((each) => overlaps(each, around))

@@ -13,8 +13,7 @@ import { displayOf } from "../direction.ts"
 import { faultsOf } from "../fixtures/layout-faults.ts"
 import { mapFactsOf, type HealthShape, type SystemShape } from "../fixtures/systems.ts"
 import { layOut, type Layout } from "../layout/layout.ts"
-import { pointsAlong } from "../layout/wire.ts"
-import { overlaps, segmentsOf, type Rect, type Size } from "../rect.ts"
+import { overlaps, segmentsOf, type Rect, type Size } from "../../../widgets/rect.ts"
 import type { MapFacts } from "./facts.ts"
 
 initMessages(en)
@@ -24,35 +23,7 @@ const [{ mapSubject }, { modelOf }] = await Promise.all([import("./layout.ts"), 
 const layoutOf = (facts: MapFacts, pane: Size, previous?: Layout): Layout =>
   layOut(mapSubject(modelOf(facts)), previous, { t, display: facts.display, pane })
 
-/** A line may touch a card's border. */
-const interiorOf = ({ x, y, width, height }: Rect): Rect => ({
-  x: x + 2,
-  y: y + 2,
-  width: width - 4,
-  height: height - 4,
-})
-
-/** The lines that pass through a card or a text, or through an open card that has neither of their ends. */
-function crossingsOf({ boxes, wires }: Layout): readonly string[] {
-  const byId = new Map(boxes.map((box) => [box.id, box]))
-  const aroundOf = (id: string | undefined): readonly string[] =>
-    id === undefined ? [] : [id, ...aroundOf(byId.get(id)?.parent)]
-  const obstacles = boxes.filter(({ subject, lines }) => subject?.startsWith("deployments/") ?? lines.length > 0)
-  return wires.flatMap((wire) => {
-    const own = new Set([wire.from, wire.to].flatMap(aroundOf))
-    const segments = segmentsOf(pointsAlong(wire))
-    const isEndless = !byId.has(wire.from) && !byId.has(wire.to)
-    return obstacles
-      .filter(({ id, subject }) => !own.has(id) && !(isEndless && subject !== undefined))
-      .filter(({ rect }) => segments.some((each) => overlaps(each, interiorOf(rect))))
-      .map(({ id }) => `the line from ${wire.from} to ${wire.to} crosses ${id}`)
-  })
-}
-
-const allFaultsOf = (layout: Layout): readonly string[] => [
-  ...faultsOf(layout, { isMap: true }),
-  ...crossingsOf(layout),
-]
+const allFaultsOf = (layout: Layout): readonly string[] => faultsOf(layout, { isMap: true })
 
 const placesOf = ({ boxes, zoom }: Layout): readonly string[] =>
   boxes.flatMap(({ id, description, rect }) => (description ? `${id} at ${rect.x * zoom}, ${rect.y * zoom}` : []))

@@ -29,6 +29,7 @@ export function mapSubject(model: MapModel): Subject {
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
     scales,
+    fillsPane: true,
     summary: cause && sentences(faultSentence(cause, cause.reachesVisitors), otherFaultsText(facts.system.faults)),
     isPlacedInOrder: true,
     key: [...insides.keys(), facts.openPod?.object.key].join(),
@@ -115,8 +116,8 @@ function drawMap(sheet: Sheet, model: MapModel): Drawing {
   const whole = stacked([block, noteBlock], density.gap)
   const size = { width: whole.width + 2 * margin, height: whole.height + 2 * margin }
   // Finding the order is the costly part. An attempt that does not fit is dropped, unless it is the last.
-  if (!fits(block, room) && density.level < level.packed) return { ...size, wires: [] }
-  const drawing = { ...size, wires: whole.place({ ...whole, x: margin, y: margin }, undefined) }
+  if (!fits(block, room) && density.level < level.packed) return { ...size, links: [] }
+  const drawing = { ...size, links: whole.place({ ...whole, x: margin, y: margin }, undefined) }
   const widths = { ...widest, open: room.width }
   const asides = model.asides.map((node) => blockOf(sheet, model, node, widths, effort))
   return asides.reduce((before, aside) => withAside(sheet, before, aside), drawing)

@@ -2,7 +2,7 @@
 import { baseName } from "../../../../core/base/base-name.ts"
 import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
-import { apiServerService } from "../cluster/membership.ts"
+import { apiServerService } from "../cluster/facts.ts"
 import type { GraphNode } from "../layered/graph.ts"
 import { chainsOf, isOwner, type Chain } from "./attachments.ts"
 import { backgroundOf } from "./background.ts"

@@ -1,7 +1,7 @@
 // The cards of a small system start open. If that cuts the map off, they close, until there may be room again.
 import { useLayoutEffect, useState, type ReactNode } from "react"
 import { growthMax, type Layout } from "../layout/layout.ts"
-import type { Size } from "../rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 
 export interface Closing {
   readonly startsClosed: boolean

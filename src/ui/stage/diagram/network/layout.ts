@@ -67,8 +67,8 @@ export function networkSubject(facts: NetworkFacts, appearances: Appearances, ch
       const note = noteOf(sheet.t, facts, fans.length === 0 ? choice.workload : undefined)
       const blocks = fans.map((fan) => fanBlock(sheet, fan, appearances, width))
       const whole = stacked(note ? [...blocks, fittedBlock(sheet, noteCard(sheet, note), width)] : blocks, 2 * gap)
-      const wires = whole.place({ ...whole, x: margin, y: margin }, undefined)
-      return { width: whole.width + 2 * margin, height: whole.height + 2 * margin, wires }
+      const links = whole.place({ ...whole, x: margin, y: margin }, undefined)
+      return { width: whole.width + 2 * margin, height: whole.height + 2 * margin, links }
     },
   }
 }

@@ -1,4 +1,4 @@
-import type { Point, Rect } from "../rect.ts"
+import type { Point, Rect } from "../../../widgets/rect.ts"
 
 /** The squares for the Pods of one node, or of the tray: rows of equal cells, filled from the left. */
 export interface Grid extends Rect {

@@ -8,7 +8,7 @@ import { phrase, row, text } from "../layout/content.ts"
 import type { Layout } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { unscheduledId } from "../stable-slots.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import type { Grid } from "./grid.ts"
 
 const gridId = (owner: string): string => `grid:${owner}`

@@ -1,5 +1,5 @@
 import type { Look } from "../../../../worker/protocol/protocol.ts"
-import type { Rect } from "../rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
 import type { Palette } from "../packets/palette.ts"
 
 /** In drawing order, so that failures lie on top. */

@@ -1,6 +1,6 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { freePlace } from "../layout/free-place.ts"
-import { nearestPoint, overlaps, type Point, type Rect } from "../rect.ts"
+import { nearestPoint, overlaps, type Point, type Rect } from "../../../widgets/rect.ts"
 import { laneOf, pointOn, progressOf, type Lanes } from "./lanes.ts"
 import type { Palette } from "./palette.ts"
 

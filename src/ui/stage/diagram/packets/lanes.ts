@@ -1,7 +1,7 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { endOf } from "../../../cluster/engine/traffic.ts"
-import { pointOnCurve } from "../layout/wire.ts"
-import { boundsOf, centre, inside, type Point, type Rect } from "../rect.ts"
+import { pointOnCurve } from "../../../widgets/wires/shape.ts"
+import { boundsOf, centre, inside, type Point, type Rect } from "../../../widgets/rect.ts"
 
 /** The path of messages between two cards: a cubic curve. */
 export interface Lane {

@@ -1,6 +1,6 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { traceMillis, type Trace } from "../../../cluster/engine/traffic.ts"
-import type { Point } from "../rect.ts"
+import type { Point } from "../../../widgets/rect.ts"
 import { laneOf, pointOn, progressOf, type Lane, type Lanes } from "./lanes.ts"
 import type { Palette } from "./palette.ts"
 

@@ -6,7 +6,7 @@ import { icon, phrase, present, row, text, type Card } from "../layout/content.t
 import { level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { across, type Wire } from "../layout/wire.ts"
+import type { Link } from "../layout/wire.ts"
 import { factText } from "../scene.ts"
 import { containerCard, containerId, mountId, networkCard, networkId, volumeCard, volumeId } from "./cards.ts"
 import { drawNodeLayers, drawProcesses } from "./linux-layers.ts"
@@ -91,12 +91,12 @@ function drawPod(sheet: Sheet, facts: PodFacts): Drawing {
   sheet.group(key, { ...outer, height: bottom - margin }, { frame: "pod", colour })
   if (showsLinux) bottom += gap + drawNodeLayers(sheet, detail, { ...outer, y: bottom + gap })
 
-  const wires = wiresOf(sheet, detail, colour).filter(({ from }) => isWide || from !== networkId)
-  if (sheet.isInset) return { width, height: bottom + margin, wires }
+  const links = linksOf(detail, colour).filter(({ from }) => isWide || from !== networkId)
+  if (sheet.isInset) return { width, height: bottom + margin, links }
   const controls = { x: inner.x + inner.width - controlsWidth, y: isWide ? inner.y : bottom + gap }
   sheet.rects.set(linuxSwitchId, { ...controls, ...linuxSwitch })
   sheet.rects.set(chooserId, { ...controls, x: controls.x + linuxSwitch.width, ...chooser })
-  return { width, height: Math.max(bottom, controls.y + chooser.height) + margin, wires }
+  return { width, height: Math.max(bottom, controls.y + chooser.height) + margin, links }
 }
 
 /** The network, the containers and the volumes. Returns the height. */
@@ -134,26 +134,21 @@ function placeParts(sheet: Sheet, { detail, services }: PodFacts, area: Area, co
   return above + height
 }
 
-function wiresOf({ rects }: Sheet, { containers, volumes }: PodDetail, colour: string): readonly Wire[] {
-  const wires = containers.flatMap(({ name, ports, listening, mounts, look }): Omit<Wire, "points">[] => [
-    ...(listening.length > 0 ? listening.map(({ port }) => `:${port}`) : ports)
-      .slice(0, 1)
-      .map((label): Omit<Wire, "points"> => {
-        return {
-          from: networkId,
-          to: containerId(name),
-          state: look === "ready" ? "active" : "inactive",
-          label,
-          colour,
-        }
-      }),
-    ...mounts.map(({ volume }, i): Omit<Wire, "points"> => {
+function linksOf({ containers, volumes }: PodDetail, colour: string): readonly Link[] {
+  return containers.flatMap(({ name, ports, listening, mounts, look }): Link[] => [
+    ...(listening.length > 0 ? listening.map(({ port }) => `:${port}`) : ports).slice(0, 1).map((label): Link => {
+      return {
+        from: networkId,
+        to: containerId(name),
+        state: look === "ready" ? "active" : "inactive",
+        heading: "across",
+        label,
+        colour,
+      }
+    }),
+    ...mounts.map(({ volume }, i): Link => {
       const state = volumes.find(({ id }) => id === volume)?.problem ? "broken" : "active"
-      return { from: containerId(name), anchor: mountId(name, i), to: volumeId(volume), state }
+      return { from: containerId(name), anchor: mountId(name, i), to: volumeId(volume), state, heading: "across" }
     }),
   ])
-  return wires.flatMap((wire) => {
-    const [from, to] = [rects.get(wire.anchor ?? wire.from), rects.get(wire.to)]
-    return from && to ? [{ ...wire, points: across(from, to, wire.from !== networkId) }] : []
-  })
 }

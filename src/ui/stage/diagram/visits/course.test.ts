@@ -20,12 +20,19 @@ const wire = (from: string, to: string, ...corners: [number, number][]): Wire =>
   points: corners.map(([x, y]) => ({ x, y })),
 })
 const wires = [wire("users", service, [150, 20], [150, 50]), wire(service, pod, [150, 70], [60, 110])]
-const course = (...stops: string[]) => courseOf({ rects, wires, width: 400 }, { source: "users", stops }, false)
+const terrain = {
+  width: 400,
+  height: 300,
+  obstacles: [...rects].flatMap(([id, rect]) => (id === "node-1" ? [] : rect)),
+  frames: [],
+}
+const plain = { rects, wires, folded: new Map(), routing: { terrain, connections: [], routes: [] } }
+const course = (...stops: string[]) => courseOf(plain, { source: "users", stops }, false)
 
 test.each([
   ["its Pod", [service, pod], pod, { x: 60, y: 110 }],
   ["a Pod to which no wire leads any more", [service, other], other, { x: 260, y: 110 }],
-  ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 106, y: 100 }],
+  ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 60, y: 100 }],
   ["a point beside the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 214, y: 60 }],
   ["its source, if nothing has the address", [], "users", { x: 150, y: 28 }],
 ])("a request ends at %s", (_, stops, end, point) => {
@@ -48,7 +55,7 @@ test("a hidden Service is bridged only to the Pods that it sends to", () => {
 
 test("a request that a hidden Service refuses ends at the junction that stands for it", () => {
   const scene = {
-    width: 400,
+    ...plain,
     rects: new Map([...rects].filter(([id]) => id !== service)),
     wires: [wire("users", "junction:users", [150, 20], [150, 60])],
   }
@@ -57,6 +64,13 @@ test("a request that a hidden Service refuses ends at the junction that stands f
 
 test("a request does not follow an arrow of control", () => {
   const control: Wire = { ...wire(service, other, [150, 70], [0, 0]), purpose: "control" }
-  const scene = { rects, wires: [...wires, control], width: 400 }
+  const scene = { ...plain, wires: [...wires, control] }
   expect(courseOf(scene, { source: "users", stops: [service, other] }, false)).toEqual(course(service, other))
+})
+
+test("a request to a Pod that is folded into a card ends at that card", () => {
+  const scene = { ...plain, folded: new Map([["pods/default/web-3", pod]]) }
+  expect(courseOf(scene, { source: "users", stops: [service, "pods/default/web-3"] }, false)).toEqual(
+    course(service, pod),
+  )
 })

@@ -1,9 +1,13 @@
 // The line that a request's dot follows through a layout.
 import { groupBy } from "../../../../core/base/group.ts"
 import { nodeOfPort, type Itinerary } from "../../../../worker/protocol/visits.ts"
+import { centre, widened, type Point, type Rect } from "../../../widgets/rect.ts"
+import { routesOf } from "../../../widgets/wires/router.ts"
+import { pointsAlong } from "../../../widgets/wires/shape.ts"
+import { isClearOf, segmentsAlong } from "../../../widgets/wires/terrain.ts"
 import type { Layout } from "../layout/layout.ts"
-import { pointsAlong, type Wire } from "../layout/wire.ts"
-import { centre, nearestPoint, overlaps, type Point, type Rect } from "../rect.ts"
+import type { Wire } from "../layout/wire.ts"
+import type { Routing } from "../layout/wiring.ts"
 
 export interface Course {
   /** From the source's edge to that of the last stop. */
@@ -14,10 +18,12 @@ export interface Course {
   readonly end: string
 }
 
-type Scene = Pick<Layout, "rects" | "wires" | "width">
+type Scene = Pick<Layout, "rects" | "folded" | "wires" | "routing">
 
 /** How far a request goes on after the last drawn stop: if it ends at a hidden one, or nothing has its address. */
 const overshoots = { hidden: 14, unsent: 8 }
+/** Of the mark at the end of a lost request's course. */
+export const crossRadius = 7
 
 /** The fewest wires that lead from one card to another. */
 function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire[] | undefined {
@@ -35,28 +41,47 @@ function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire
 const trunkOf = ({ wires }: Scene, from: string): Wire | undefined =>
   wires.find((wire) => wire.from === from && wire.to.startsWith("junction:"))
 
-/** Where no wire leads, as to a Pod that its Service has just dropped. */
-function direct(from: Rect, to: Rect, isFrame: boolean): readonly Point[] {
-  const isBelow = to.y >= from.y + from.height
-  if (!isBelow) return [nearestPoint(from, centre(to)), nearestPoint(to, centre(from))]
-  const start = { x: nearestPoint(from, from.width > 400 ? centre(to) : centre(from)).x, y: from.y + from.height }
-  // The middle of a node is the top of its first Pod.
-  const x = isFrame ? to.x + to.width - 14 : centre(to).x
-  return pointsAlong({ isVertical: true, points: [start, { x, y: to.y }] })
+const knownWays = new WeakMap<Routing, Map<string, readonly Point[]>>()
+
+/** Where no wire leads, as to a Pod that its Service has just dropped, the router finds a way. */
+function wayBetween({ rects, wires, routing }: Scene, from: string, to: string): readonly Point[] {
+  const [start, end] = [rects.get(from), rects.get(to)]
+  if (!start || !end) return []
+  const [ways, name] = [knownWays.get(routing) ?? new Map<string, readonly Point[]>(), `${from} ${to}`]
+  knownWays.set(routing, ways)
+  if (!ways.has(name)) {
+    // Requests come from the top. A Pod's call goes back up to a Service, and takes any side.
+    const heading = end.y >= start.y + start.height && !from.startsWith("pods/") ? "down" : undefined
+    const drawn = wires.flatMap((wire) => (wire.isOnDemand ? [] : { ...wire, segments: segmentsAlong(wire) }))
+    ways.set(name, routesOf([{ from, to, start, end, heading }], routing.terrain, drawn).flatMap(pointsAlong))
+  }
+  return ways.get(name) ?? []
 }
 
-const downFrom = ({ y, height }: Rect, x: number, length: number): readonly Point[] => [
-  { x, y: y + height },
-  { x, y: y + height + length },
-]
-
-/** Out of a card's side if there is room, so that the end is not taken for one of the Pods that its wires lead to. */
-function pastWires({ rects, width }: Scene, card: Rect): readonly Point[] {
-  const [right, { y }] = [card.x + card.width, centre(card)]
-  const room = { x: right + 1, y, width: 2 * overshoots.hidden, height: 1 }
-  const isTaken = [...rects.values()].some((rect) => rect.x >= right && overlaps(rect, room))
-  if (isTaken || room.x + room.width > width) return downFrom(card, right - 16, overshoots.hidden)
-  return [right, right + overshoots.hidden].map((x) => ({ x, y }))
+/**
+ * A short line out of a card, on a side that has room. Where wires leave the card, a side is preferred, so that the end
+ * is not taken for one of the Pods that they lead to.
+ */
+function overshootOf({ routing: { terrain } }: Scene, card: Rect, length: number, hasWires: boolean): readonly Point[] {
+  const [middle, right, bottom] = [centre(card), card.x + card.width, card.y + card.height]
+  const beside = [
+    { start: { x: right, y: middle.y }, dx: 1, dy: 0 },
+    { start: { x: card.x, y: middle.y }, dx: -1, dy: 0 },
+  ]
+  const below = { start: { x: hasWires ? right - 16 : middle.x, y: bottom }, dx: 0, dy: 1 }
+  const endOf = ({ start, dx, dy }: typeof below, by: number): Point => ({ x: start.x + dx * by, y: start.y + dy * by })
+  const free = (hasWires ? [...beside, below] : [below, ...beside]).find((side) => {
+    const end = endOf(side, length + crossRadius)
+    const isInside = end.x > 0 && end.x < terrain.width
+    return (
+      isInside &&
+      isClearOf(
+        terrain.obstacles.map((each) => widened(each, -1)),
+        [[side.start, end]],
+      )
+    )
+  })
+  return [(free ?? below).start, endOf(free ?? below, free ? length : 1)]
 }
 
 /** Inside a wide card, such as a band across the nodes, the dot turns to run along its middle. */
@@ -66,8 +91,9 @@ function through(card: Rect | undefined, entry: Point | undefined, exit: Point |
 }
 
 /** Undefined if the source is not drawn. */
-export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: boolean): Course | undefined {
-  const { rects } = scene
+export function courseOf(scene: Scene, itinerary: Itinerary, isServed: boolean): Course | undefined {
+  const { rects, folded } = scene
+  const [source = "", ...stops] = [itinerary.source, ...itinerary.stops].map((stop) => folded.get(stop) ?? stop)
   const start = rects.get(source)
   if (!start) return undefined
   // A node port that has no card is drawn at its node, if the request got no further.
@@ -80,7 +106,7 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
     if (wires) return wires.map((wire) => ({ from: wire.from, points: pointsAlong(wire) }))
     // The shared part of the way ends at the junction, if there is one.
     const trunk = trunkOf(scene, from)
-    const rest = direct(rects.get(trunk?.to ?? from) ?? start, rects.get(to) ?? start, !to.includes("/"))
+    const rest = wayBetween(scene, trunk?.to ?? from, to)
     return [...(trunk ? [{ from, points: pointsAlong(trunk) }] : []), { from: trunk?.to ?? from, points: rest }]
   })
   const end = drawn.at(-1) ?? source
@@ -94,17 +120,11 @@ export function courseOf(scene: Scene, { source, stops }: Itinerary, isServed: b
     const card = rects.get(end) ?? start
     const hasWires = stops.length > 0 && scene.wires.some(({ from }) => from === end)
     const length = stops.length === 0 ? overshoots.unsent : overshoots.hidden
-    legs.push({ from: end, points: hasWires ? pastWires(scene, card) : downFrom(card, centre(card).x, length) })
+    legs.push({ from: end, points: overshootOf(scene, card, length, hasWires) })
   }
   const points = legs.flatMap((leg, i) => [
     ...through(rects.get(leg.from), legs[i - 1]?.points.at(-1), leg.points[0]),
     ...leg.points,
   ])
   return { points, lastLeg: legs.at(-1)?.points ?? [], end }
-}
-
-/** The distance from the first point to each. */
-export function distancesAlong(points: readonly Point[]): readonly number[] {
-  let total = 0
-  return points.map(({ x, y }, i) => (total += Math.hypot(x - (points[i - 1]?.x ?? x), y - (points[i - 1]?.y ?? y))))
 }

@@ -2,8 +2,9 @@
 // the frames in between.
 import type { Journey } from "../../../../worker/protocol/visits.ts"
 import type { Layout } from "../layout/layout.ts"
-import type { Point } from "../rect.ts"
-import { courseOf, distancesAlong, type Course } from "./course.ts"
+import type { Point } from "../../../widgets/rect.ts"
+import { distancesAlong } from "../../../widgets/wires/shape.ts"
+import { courseOf, type Course } from "./course.ts"
 
 const dotsMax = 90
 const pixelsPerMilli = 0.26

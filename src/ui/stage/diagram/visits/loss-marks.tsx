@@ -8,9 +8,11 @@ import { useText } from "../../../widgets/text.ts"
 import type { Layout } from "../layout/layout.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { labelSize } from "../layout/wire.ts"
-import { overlaps, type Point, type Rect } from "../rect.ts"
+import type { Point, Rect } from "../../../widgets/rect.ts"
+import { firstFreePlace, placesAround } from "../../../widgets/wires/labels.ts"
+import { segmentsAlong } from "../../../widgets/wires/terrain.ts"
 import { useScene } from "../scene.ts"
-import { courseOf, type Course } from "./course.ts"
+import { courseOf, crossRadius, type Course } from "./course.ts"
 
 interface LossMark extends Course, Point {
   readonly words: string
@@ -19,7 +21,6 @@ interface LossMark extends Course, Point {
 }
 
 const noLosses: readonly Loss[] = []
-const radius = 7
 const labelHeight = 16
 const nameLengthMax = 30
 /** Nearer marks count as one. */
@@ -27,13 +28,12 @@ const distanceMin = 24
 /** Nearer marks share their words. */
 const labelDistanceMin = 120
 
-/** The first place beside a cross that covers nothing. */
-function labelPlace({ x, y }: Point, words: string, taken: readonly Rect[], viewWidth: number): Rect | undefined {
-  const width = textWidth(words, labelSize, "bold") + 8
-  return [-labelHeight / 2, -labelHeight - 2, 0]
-    .flatMap((down) => [x + radius + 2, x - radius - 2 - width].map((left) => ({ x: left, y: y + down })))
-    .map((place) => ({ ...place, width, height: labelHeight }))
-    .find((rect) => rect.x >= 0 && rect.x + width <= viewWidth && !taken.some((each) => overlaps(each, rect)))
+/** A cross stands in front of its card, and not on its text. */
+function inFrontOf(tip: Point, before: Point): Point {
+  const [dx, dy] = [tip.x - before.x, tip.y - before.y]
+  return Math.abs(dy) >= Math.abs(dx) || dy > 0
+    ? { ...tip, y: tip.y - 4 * Math.sign(dy) }
+    : { ...tip, x: tip.x - 3 * Math.sign(dx) }
 }
 
 function wordsOf(t: Text, { name, failure, status, stops }: Loss, { end }: Course): string {
@@ -44,7 +44,15 @@ function wordsOf(t: Text, { name, failure, status, stops }: Loss, { end }: Cours
 }
 
 function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly LossMark[] {
-  const taken = layout.boxes.filter(({ lines }) => lines.length > 0).map(({ rect }) => rect)
+  const wires = layout.wires.filter(({ isOnDemand }) => !isOnDemand)
+  const taken = [...layout.routing.terrain.obstacles, ...wires.flatMap(({ labelPlace }) => labelPlace ?? [])]
+  const lines = wires.flatMap(segmentsAlong)
+  // The words have a background, so they may lie on a frame's border.
+  const labelPlace = (point: Point, words: string): Rect | undefined => {
+    const size = { width: textWidth(words, labelSize, "bold") + 8, height: labelHeight }
+    const places = [crossRadius + 2, 3 * crossRadius].flatMap((gap) => placesAround(point, size, gap))
+    return firstFreePlace(places, { ...layout.routing.terrain, obstacles: taken, frames: [] }, lines)
+  }
   const workloadOf = ({ end }: Course): string | undefined =>
     layout.boxes.find(({ id }) => id === end)?.object?.workload
   const marks: LossMark[] = []
@@ -53,8 +61,7 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     const course = courseOf(layout, loss, false)
     const [before, tip] = course?.points.slice(-2) ?? []
     if (!course || !before || !tip) continue
-    // The cross stands in front of the card, and not on its text.
-    const point = loss.stops.length === 0 ? tip : tip.y > before.y ? { ...tip, y: tip.y - 4 } : { ...tip, x: tip.x - 3 }
+    const point = loss.stops.length === 0 ? tip : inFrontOf(tip, before)
     if (marks.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < distanceMin)) continue
     const words = wordsOf(t, loss, course)
     const alike = marks.filter((mark) => mark.words === words && mark.label)
@@ -65,7 +72,8 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
     if (twin) continue
     const isRepeated =
       alike.length > 1 || alike.some(({ x, y }) => Math.hypot(x - point.x, y - point.y) < labelDistanceMin)
-    const label = isRepeated && !loss.name ? undefined : labelPlace(point, words, taken, layout.width)
+    lines.push(...segmentsAlong({ points: course.lastLeg }))
+    const label = isRepeated && !loss.name ? undefined : labelPlace(point, words)
     // Without its words, a Pod's failed lookup would be taken for a request that the Pod has lost.
     if (loss.name && !label) continue
     if (label) taken.push(label)
@@ -112,7 +120,7 @@ export function LossMarks({ layout, asDrawn }: Props): ReactNode {
             stroke="var(--problem)"
             strokeWidth="2"
           />
-          <circle cx={x} cy={y} r={radius} fill="var(--problem)" />
+          <circle cx={x} cy={y} r={crossRadius} fill="var(--problem)" />
           <path d={`M${x - 3} ${y - 3}l6 6m0-6l-6 6`} stroke="var(--canvas)" strokeWidth="2" strokeLinecap="round" />
           {label && (
             <>

@@ -1,15 +1,12 @@
-// The wires between a machine's processes, and between them and their files.
+// The links between a machine's processes, and between them and their files.
 import type { MachineDetail, MachineFile, MachineProcess } from "../../../../worker/protocol/machine.ts"
-import type { Link } from "../layout/router.ts"
 import type { Sheet } from "../layout/sheet.ts"
-import { textWidth } from "../layout/text-width.ts"
-import { labelSize, type Wire } from "../layout/wire.ts"
-import { boundsOf, centre, type Point, type Rect } from "../rect.ts"
+import type { Link } from "../layout/wire.ts"
 import { fileId, processId } from "./cards.ts"
 
 const working = "var(--accent)"
 
-function stateOf({ use }: MachineFile, isRunning: boolean): Wire["state"] {
+function stateOf({ use }: MachineFile, isRunning: boolean): Link["state"] {
   if (use === "missing" || use === "unmounted") return "broken"
   return isRunning && use !== "changed" ? "active" : "inactive"
 }
@@ -20,45 +17,23 @@ function labelOf({ t }: Sheet, { use, volume }: MachineFile, { type }: MachinePr
   return t(type === "kernel" ? "inside>wire>atBoot" : `inside>wire>${use}`)
 }
 
-/** From the file to the facing side of its process. */
-function endsOf(file: Rect, process: Rect, isWide: boolean): readonly [Point, Point] {
-  const { x, y } = centre(file)
-  if (isWide)
-    return [
-      { x, y: file.y },
-      { x, y: process.y + process.height },
-    ]
-  return [
-    { x: file.x, y },
-    { x: process.x + process.width, y: Math.min(y, process.y + process.height - 8) },
-  ]
-}
-
 /** Each arrow points the way that data goes. */
-export function fileWires(sheet: Sheet, { name, parts }: MachineDetail, isWide: boolean): readonly Wire[] {
+export function fileLinks(sheet: Sheet, { name, parts }: MachineDetail, isWide: boolean): readonly Link[] {
   return parts.flatMap(({ processes, files }) => {
     const last = processes.at(-1)
-    const bounds = boundsOf(processes.flatMap((process) => sheet.rects.get(processId(name, process)) ?? []))
     const isRunning = processes.some(({ condition }) => condition === "running")
-    return files.flatMap((file): readonly Wire[] => {
-      const rect = sheet.rects.get(fileId(name, file))
-      if (!last || !bounds || !rect || file.use === "unused") return []
-      const [atFile, atProcess] = endsOf(rect, bounds, isWide)
+    return files.flatMap((file): Link | [] => {
+      if (!last || file.use === "unused") return []
       const [ofFile, ofProcess] = [fileId(name, file), processId(name, last)]
       const state = stateOf(file, isRunning)
-      const label = isWide && state === "active" ? labelOf(sheet, file, last) : undefined
-      const style = {
+      return {
+        ...(file.use === "written" ? { from: ofProcess, to: ofFile } : { from: ofFile, to: ofProcess }),
         state,
+        heading: isWide ? undefined : "across",
         colour: working,
         isBlocked: state === "broken",
-        label,
-        labelAt: label
-          ? { x: atFile.x + 8 + textWidth(label, labelSize) / 2, y: (atFile.y + atProcess.y) / 2 }
-          : undefined,
+        label: isWide && state === "active" ? labelOf(sheet, file, last) : undefined,
       }
-      return file.use === "written"
-        ? [{ ...style, from: ofProcess, to: ofFile, points: [atProcess, atFile] }]
-        : [{ ...style, from: ofFile, to: ofProcess, points: [atFile, atProcess] }]
     })
   })
 }

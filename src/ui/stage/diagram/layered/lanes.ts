@@ -1,7 +1,7 @@
-// The last step of a layered layout: the lines. They curve only between two ranks, where no card stands.
+// The last step of a layered layout: a lane for each line. Lanes curve only between two ranks, where no card stands.
 import { groupBy } from "../../../../core/base/group.ts"
-import type { Wire } from "../layout/wire.ts"
-import type { Point, Rect } from "../rect.ts"
+import type { Link } from "../layout/wire.ts"
+import type { Point, Rect } from "../../../widgets/rect.ts"
 import type { DrawnLink } from "./graph.ts"
 
 /** A stretch in the direction of the ranks. */
@@ -40,11 +40,11 @@ function innerEnd({ wire, to }: DrawnLink, outer: Placed, { rects, isVertical }:
 }
 
 /** `routes` has the items that each link passes. */
-export function wiresOf(
+export function withLanes(
   links: readonly DrawnLink[],
   routes: readonly (readonly string[])[],
   scene: Scene,
-): readonly Wire[] {
+): readonly Link[] {
   const { placed, isVertical } = scene
   const lines = links.flatMap((link, i) => {
     const route = routes[i] ?? []
@@ -110,6 +110,6 @@ export function wiresOf(
       at(last.along.start, entry),
     ]
     const distinct = points.filter(({ x, y }, i) => x !== points[i - 1]?.x || y !== points[i - 1]?.y)
-    return { ...link.wire, isVertical, points: isForward ? distinct : distinct.toReversed() }
+    return { ...link.wire, lane: { isVertical, points: isForward ? distinct : distinct.toReversed() } }
   })
 }

@@ -8,7 +8,7 @@ export interface Size {
   readonly height: number
 }
 
-/** An area of the diagram, in pixels at zoom 1. */
+/** An area of a picture, in pixels at zoom 1. */
 export interface Rect extends Point, Size {}
 
 export const centre = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 })
@@ -18,6 +18,20 @@ export const inside = ({ x, y, width, height }: Rect, point: Point): boolean =>
 
 export const overlaps = (a: Rect, b: Rect): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+
+export const contains = (outer: Rect, inner: Rect): boolean =>
+  inner.x >= outer.x &&
+  inner.y >= outer.y &&
+  inner.x + inner.width <= outer.x + outer.width &&
+  inner.y + inner.height <= outer.y + outer.height
+
+/** The rectangle with a margin on every side. A negative margin makes it smaller. */
+export const widened = ({ x, y, width, height }: Rect, margin: number): Rect => ({
+  x: x - margin,
+  y: y - margin,
+  width: width + 2 * margin,
+  height: height + 2 * margin,
+})
 
 /** The point of a rectangle that is nearest to `point`. */
 export const nearestPoint = ({ x, y, width, height }: Rect, point: Point): Point => ({

@@ -1,0 +1,73 @@
+// Where Pods have no room for a card each, those of one workload and version share a card, with a slot for each.
+import { baseName } from "../../../../core/base/base-name.ts"
+import { groupBy } from "../../../../core/base/group.ts"
+import type { Appearance } from "../cards/appearance.ts"
+import { objectFrame, versionBadge } from "../cards/object-card.ts"
+import { slotsSpan } from "../cards/slots.ts"
+import { atEnd, phrase, row, text, type Card } from "../layout/content.ts"
+import { fold } from "../layout/density.ts"
+import type { Sheet } from "../layout/sheet.ts"
+import { sentences } from "../scene.ts"
+import type { ClusterFacts } from "./facts.ts"
+
+const prefix = "slots:"
+
+export const isSlotsCard = (id: string): boolean => id.startsWith(prefix)
+
+export interface FoldedPods {
+  /** The Pods that keep a card of their own. */
+  readonly single: readonly Appearance[]
+  readonly shared: readonly Card[]
+}
+
+function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...Appearance[]]): Card {
+  const [first] = pods
+  const { workload } = first.object
+  const slots = slotsSpan(sheet, {
+    object: {
+      ...first.object,
+      wanted: pods.length,
+      slots: pods.map(({ object }) => ({ pod: object.key, look: object.look })),
+    },
+    slotColours: pods.map(({ colour }) => colour),
+  })
+  const name = baseName(workload)
+  return {
+    ...objectFrame({ ...first, object: { ...first.object, name, problem: undefined } }),
+    id,
+    selects: workload,
+    description: sentences(...pods.map(({ description }) => description)),
+    rows: [
+      row(
+        phrase(text(name, "name", sheet.density.body)),
+        phrase(first.hasOtherVersions && versionBadge(first)),
+        atEnd(phrase(slots ?? text(`× ${pods.length}`, "muted", sheet.density.small))),
+      ),
+    ],
+  }
+}
+
+/**
+ * Sorts the Pods of a node or an area. One that a step names keeps its card, and so does the first of each workload
+ * that states a problem.
+ */
+export function foldPods(
+  sheet: Sheet,
+  { named }: ClusterFacts,
+  owner: string,
+  pods: readonly Appearance[],
+  statesProblem: (pod: Appearance) => boolean,
+): FoldedPods {
+  if (sheet.fold < fold.pods) return { single: pods, shared: [] }
+  const witnesses = [...groupBy(pods.filter(statesProblem), ({ object }) => object.workload).values()].map(
+    ([first]) => first,
+  )
+  const foldable = pods.filter((pod) => !witnesses.includes(pod) && !named.includes(pod.object.key))
+  const groups = groupBy(foldable, ({ object }) => `${prefix}${owner} ${object.workload} ${object.version ?? ""}`)
+  const shared = [...groups].flatMap(([id, [first, ...rest]]) => {
+    if (!first || rest.length === 0) return []
+    for (const { object } of [first, ...rest]) sheet.folded.set(object.key, id)
+    return sharedCard(sheet, id, [first, ...rest])
+  })
+  return { single: pods.filter(({ object }) => !sheet.folded.has(object.key)), shared }
+}

@@ -1,0 +1,54 @@
+// Hands a view's links to the router.
+import { equalJson, type Json } from "../../../../core/base/json.ts"
+import type { Rect, Size } from "../../../widgets/rect.ts"
+import { routesOf, type Route } from "../../../widgets/wires/router.ts"
+import type { Connection, Terrain } from "../../../widgets/wires/terrain.ts"
+import type { Box } from "./sheet.ts"
+import { textWidth } from "./text-width.ts"
+import { labelSize, type Link, type Wire } from "./wire.ts"
+
+/** What the router was asked, and its answer. It keeps its identity while no card moves and no link changes its ends. */
+export interface Routing {
+  readonly terrain: Terrain
+  readonly connections: readonly Connection[]
+  readonly routes: readonly Route[]
+}
+
+export interface Wiring {
+  readonly wires: readonly Wire[]
+  readonly routing: Routing
+}
+
+interface Placed extends Size {
+  readonly boxes: readonly Box[]
+  readonly rects: ReadonlyMap<string, Rect>
+  readonly links: readonly Link[]
+}
+
+function terrainOf({ boxes, rects, width, height }: Placed): Terrain {
+  const cards = boxes.filter(({ lines }) => lines.length > 0).map(({ rect }) => rect)
+  // The squares of a large cluster's Pods are painted, and have no boxes.
+  const painted = [...rects].flatMap(([id, rect]) => (id.startsWith("grid:") ? rect : []))
+  const frames = boxes.filter(({ subject }) => subject !== undefined).map(({ rect }) => rect)
+  return { width, height, obstacles: [...cards, ...painted], frames }
+}
+
+function connectionOf(link: Link, rects: Placed["rects"]): Connection | undefined {
+  const { from, to, anchor, heading, lane, label, isOnDemand } = link
+  const [start, end] = [rects.get(anchor ?? from), rects.get(to)]
+  const size = label === undefined ? undefined : { width: textWidth(label, labelSize), height: labelSize }
+  return start && end && { from, to, start, end, heading, lane, isOnDemand, labelSize: size }
+}
+
+/** A link that has an end without a card is left out. */
+export function wiringOf(placed: Placed, previous: Routing | undefined): Wiring {
+  const drawn = placed.links.flatMap((link) => {
+    const connection = connectionOf(link, placed.rects)
+    return connection ? { link, connection } : []
+  })
+  const [terrain, connections] = [terrainOf(placed), drawn.map(({ connection }) => connection)]
+  const isSame = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
+  const isUnchanged = previous && isSame(previous.terrain, terrain) && isSame(previous.connections, connections)
+  const routing = isUnchanged ? previous : { terrain, connections, routes: routesOf(connections, terrain) }
+  return { routing, wires: drawn.map(({ link }, i) => ({ ...link, points: [], ...routing.routes[i] })) }
+}
