@@ -19,15 +19,15 @@ type SideCosts = Readonly<Record<Side, number>>
 
 /** Requests arrive at the top or the left of a card, and control at its bottom or its right. */
 const sideCosts: Readonly<Record<Heading, Readonly<Record<"start" | "end", SideCosts>>>> = {
-  down: { start: { bottom: 0, left: 160, right: 160, top: 300 }, end: { top: 0, left: 20, right: 260, bottom: 200 } },
-  up: { start: { top: 0, left: 160, right: 160, bottom: 300 }, end: { bottom: 0, right: 20, left: 260, top: 200 } },
+  down: { start: { bottom: 0, left: 160, right: 160, top: 300 }, end: { top: 0, left: 20, right: 70, bottom: 200 } },
+  up: { start: { top: 0, left: 160, right: 160, bottom: 300 }, end: { bottom: 0, right: 20, left: 70, top: 200 } },
   across: { start: { left: 0, right: 0, top: 60, bottom: 60 }, end: { left: 0, right: 0, top: 60, bottom: 60 } },
 }
 const bendCost = 24
 /** For each pixel from the middle of a side. Above 1, the wires of a card leave it at one point. */
 const offCentreCosts = { fanningOut: 1.5, otherwise: 0.2 }
 /** An arrowhead that is squeezed in between two neighbours seems to come from the other one. */
-const crampedCosts: Readonly<Record<Axis, number>> = { y: 60, x: 300 }
+const crampedCosts: Readonly<Record<Axis, number>> = { y: 90, x: 300 }
 const blockedCost = 10_000
 
 /** A place at which a wire can meet a card. */
@@ -54,7 +54,13 @@ function portsOf(
 ): readonly Port[] {
   const { heading, [which]: rect } = connection
   const middle = centre(rect)
-  const fansOut = which === "start" && (heading === "down" || heading === "up")
+  const isVertical = heading === "down" || heading === "up"
+  const fansOut = which === "start" && isVertical
+  // The Pods of a row look alike only if each is entered on the same side, and not on the one that is nearest.
+  const distanceTo = (x: number): number => Math.abs(x - centre(connection.start).x)
+  const farthest = Math.max(distanceTo(rect.x), distanceTo(rect.x + rect.width)) + laneOffsets.far
+  const nearnessCost = ({ x }: Point): number =>
+    which === "end" && isVertical && !isWide(connection.start) ? farthest - distanceTo(x) : 0
   const stubCost = (stub: Segment): number =>
     (isClearOf(cards, [stub]) ? 0 : blockedCost) +
     drawn.reduce(
@@ -84,7 +90,12 @@ function portsOf(
           if (node === undefined) return []
           const placeCost =
             (heading ? sideCosts[heading][which][side] : 0) + offCentreCost * Math.abs(line - middle[across])
-          return { tip, node, outwards, cost: cost + outside + placeCost + stubCost([tip, joint]) }
+          return {
+            tip,
+            node,
+            outwards,
+            cost: cost + outside + placeCost + nearnessCost(joint) + stubCost([tip, joint]),
+          }
         }),
       )
   })
