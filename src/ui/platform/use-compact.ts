@@ -25,7 +25,7 @@ const onePane = "(width < 600px) and (height < 340px) and (not (pointer: coarse)
 /** Whether there is room for only one pane, so that even the task is a tab. */
 export const useIsOnePane = mediaHook(onePane)
 
-/** Whether there is room for three columns. */
+/** Whether there is room for the site's links in the header. */
 export const useIsWide = mediaHook("(width >= 1200px)")
 
 /** Whether this is a touch device, on which xterm's keyboard input does not work well. */

@@ -32,17 +32,20 @@ export const themes: readonly Theme[] = ["system", "light", "dark"]
 export const narrationLevels = ["all", "users", "off"] as const
 export type Narration = (typeof narrationLevels)[number]
 
-/** The sizes that the user can set. `app/layout/split.tsx` describes them. */
+/** The sizes that the user can set. */
 const sizedPanes = [
+  // The text column: of a task, of the sandbox, and of a project or an exam, beside its editor (`files`).
   "reader",
   "sandbox",
   "brief",
   "files",
+  // The width of a lesson's editor, and that of the Browser pane.
+  "manifest",
   "browser",
+  // The heights of the inspector and the terminal, and of the Browser pane below an exam's editor or a lesson's.
   "panel",
   "dock",
   "editor",
-  "manifest",
   "site",
 ] as const
 export type SizedPane = (typeof sizedPanes)[number]

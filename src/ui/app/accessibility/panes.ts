@@ -29,7 +29,7 @@ export function enterPane(pane: Element): boolean {
 
 /** The panes in the page's order. Where tools share the screen as tabs, the tabs count as a pane too. */
 export function shownPanes(): readonly Element[] {
-  const all = [...document.querySelectorAll("[data-pane], [role=tabpanel], [data-tabs], [data-region=summary]")]
+  const all = [...document.querySelectorAll("[data-pane], [role=tabpanel], [data-tabs]")]
   const panes = all.filter((pane) => isUsable(pane) && !all.some((other) => other !== pane && other.contains(pane)))
   return panes.length > 0 ? panes : [...document.querySelectorAll("header, main")]
 }

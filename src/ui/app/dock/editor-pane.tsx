@@ -20,6 +20,7 @@ import { Result } from "../../tools/editor/result.tsx"
 import { TaskBar } from "../../tools/editor/task-bar.tsx"
 import { saveTask } from "../../tools/editor/task.ts"
 import { LimitNotice } from "../../tools/editor/limit-notice.tsx"
+import { useEditorNeed } from "../../tools/editor/use-editor-need.ts"
 import { useLargeEditor } from "../../tools/editor/use-large-editor.ts"
 import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
 import { BarMenu } from "../../widgets/bar-button.tsx"
@@ -67,6 +68,7 @@ export function Editor() {
   const isSandbox = useSettings(({ arrangement }) => arrangement === "sandbox")
   const hasMessage = useHasTaskMessage(draft, "pane")
   const problemsId = useId()
+  const textArea = useEditorNeed(draft)
   const isRefused = useDraft(({ applied }) => Boolean(applied?.finished.exit))
   const makeRoomForErrors = (): void => {
     if (isRefused) setEditorEnlarged(true)
@@ -99,7 +101,7 @@ export function Editor() {
           <FileTabs showsLoneTab={hasTree} />
           <FilePrompts />
           <LimitNotice />
-          <div className="min-h-0 flex-1">
+          <div ref={textArea} className="min-h-0 flex-1">
             {hasVimKeys ? <VimEditor key={taskId} /> : Large ? <Large /> : <PlainEditor problemsId={problemsId} />}
           </div>
           {isSandbox && !isEmbedded && <TestOffer />}

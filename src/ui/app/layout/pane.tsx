@@ -12,7 +12,7 @@ export const useIsOpen = (pane: PaneName): boolean =>
   useSettings((state) => shownTab(state, pane) !== undefined && !state.hiddenPanes.includes(pane))
 
 /** The notices, in a row that takes its room from the pane, and so covers no control. A phone's layout has its own. */
-function NoticeRow({ className = "" }: { readonly className?: string }): ReactNode {
+export function NoticeRow({ className = "" }: { readonly className?: string }): ReactNode {
   const isPresenting = useDiagramView(({ presenting }) => presenting)
   if (useIsPhone() || isPresenting) return null
   return (

@@ -1,31 +1,47 @@
-import type { FocusEvent, ReactNode } from "react"
+import { useEffect, type FocusEvent, type ReactNode } from "react"
 import { BrowserTab } from "../../tools/browser/index.tsx"
 import { Editor } from "../dock/editor-pane.tsx"
 import { setEditorEnlarged, useSettings } from "../../view-state/settings.ts"
-import { useIsPhone, useIsWide } from "../../platform/use-compact.ts"
-import { SideSlot, SummarySlot, TrialSlot } from "../../widgets/slot.tsx"
+import { useIsPhone } from "../../platform/use-compact.ts"
+import { SideSlot, TrialSlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
 import { useText } from "../../widgets/text.ts"
-import { Pane, TabbedPane, useIsOpen } from "./pane.tsx"
+import { NoticeRow, Pane, TabbedPane, useIsOpen } from "./pane.tsx"
 import { PhoneWorkspace } from "./phone-workspace.tsx"
 import { Split } from "./split.tsx"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { TaskEditorPane } from "../dock/task-editor-pane.tsx"
 import { isTabShown } from "../../view-state/panes.ts"
+import { useDiagramView } from "../../view-state/diagram-view.ts"
+import { reportNoticeHeight, trackPaneNeeds } from "../../view-state/pane-needs.ts"
+import { useSize } from "../../widgets/use-size.ts"
+import { SavedClusterNotice } from "../saved-work/notice.tsx"
+import { useShares } from "./use-shares.ts"
 
 /** Everything below the header. */
-export const Workspace = (): ReactNode => (useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />)
+export function Workspace(): ReactNode {
+  useEffect(trackPaneNeeds, [])
+  return useIsPhone() ? <PhoneWorkspace /> : <ThreeRegions />
+}
 
 /** The task or the sandbox's editor on the left, above the inspector; on the right, the stage above the terminal. */
 function ThreeRegions(): ReactNode {
   const t = useText()
   const arrangement = useSettings((state) => state.arrangement)
   const hasTaskEditor = useSettings((state) => isTabShown(state, "task-editor"))
-  const editor = useIsOpen("editor") && <Pane name="editor">{hasTaskEditor ? <TaskEditorPane /> : <Editor />}</Pane>
+  const { editorPlace, browserPlace } = useShares()
+  const browser = useIsOpen("browser") && (
+    <Pane name="browser">
+      <BrowserTab />
+    </Pane>
+  )
+  const editor = useIsOpen("editor") && (
+    <Split size="site" at="bottom" side={browserPlace === "below-editor" && browser}>
+      <Pane name="editor">{hasTaskEditor ? <TaskEditorPane /> : <Editor />}</Pane>
+    </Split>
+  )
   const task = arrangement !== "sandbox" && <TaskPane />
-  // A project needs the full height both for its requirements and for its files.
-  const isEditorBeside = useIsWide() && arrangement === "project"
   // At the foot of the left column, the inspector neither covers nor moves anything on the stage.
   const drawer = useIsOpen("drawer") && (
     <aside
@@ -39,7 +55,7 @@ function ThreeRegions(): ReactNode {
   )
   const above = task || editor
   const column = (above || drawer) && (
-    <div className="h-full" data-region="task">
+    <TextColumn>
       {above ? (
         <Split size="panel" at="bottom" side={drawer}>
           {above}
@@ -47,26 +63,42 @@ function ThreeRegions(): ReactNode {
       ) : (
         drawer
       )}
-    </div>
+    </TextColumn>
   )
   return (
     <main className="flex min-h-0 flex-1 *:last:min-w-0 *:last:flex-1">
       <SideSlot.Place className="w-[min(26rem,32vw)] shrink-0 border-r border-line empty:hidden" />
-      <Split size={isEditorBeside ? "brief" : task ? "reader" : "sandbox"} at="left" side={column}>
-        <Split size="files" at="left" side={isEditorBeside && editor}>
+      <Split size={editorPlace === "files" ? "brief" : task ? "reader" : "sandbox"} at="left" side={column}>
+        <Split size="files" at="left" side={editorPlace === "files" && editor}>
           <div className="flex h-full flex-col">
             <div className="relative min-h-0 flex-1">
-              <Stage editor={task && !isEditorBeside && editor} />
+              <Stage editor={editor} browser={browser} hasTextColumn={Boolean(column)} />
             </div>
-            <SummarySlot.Place
-              className="grid max-h-[46%] shrink-0 grid-cols-1 grid-rows-1 border-t border-line empty:hidden"
-              data-region="summary"
-            />
             <TimeBar />
           </div>
         </Split>
       </Split>
     </main>
+  )
+}
+
+/** Whether a pane or a presentation fills the window, and so hides the text column. */
+function useIsFilled(): boolean {
+  const isMaximized = useSettings(({ maximized }) => maximized !== undefined)
+  return useDiagramView(({ presenting }) => presenting) || isMaximized
+}
+
+/** Notices are text, and take their room here. The short ones stand in the terminal's bar while that is open. */
+function TextColumn({ children }: { readonly children: ReactNode }): ReactNode {
+  const [noticeHeight, measure] = useSize("clientHeight")
+  useEffect(() => reportNoticeHeight(noticeHeight), [noticeHeight])
+  const [hasDock, isFilled] = [useIsOpen("dock"), useIsFilled()]
+  return (
+    <div className="flex h-full flex-col" data-region="task">
+      <div ref={measure}>{!isFilled && <SavedClusterNotice />}</div>
+      <div className="min-h-0 flex-1">{children}</div>
+      {!hasDock && !isFilled && <NoticeRow />}
+    </div>
   )
 }
 
@@ -85,21 +117,18 @@ const Covered = ({ by, children }: { readonly by: ReactNode; readonly children: 
   </div>
 )
 
-/** The editor beside the diagram, above the terminal. In a narrow window, the editor covers the diagram. */
-function Stage({ editor }: { readonly editor: ReactNode }): ReactNode {
-  const isWide = useIsWide()
-  const hasDock = useIsOpen("dock")
-  const hasBrowser = useIsOpen("browser")
-  const browserPlace = !editor || !isWide ? "beside-diagram" : hasDock ? "beside-dock" : "below-diagram"
-  const browserAt = (place: typeof browserPlace): ReactNode =>
-    hasBrowser &&
-    place === browserPlace && (
-      <Pane name="browser">
-        <BrowserTab />
-      </Pane>
-    )
-  const dock = hasDock && (
-    <Split size="browser" at="right" side={browserAt("beside-dock")}>
+interface StageProps {
+  readonly editor: ReactNode
+  readonly browser: ReactNode
+  readonly hasTextColumn: boolean
+}
+
+/** The diagram above the terminal, and those of the tools that have their places here. */
+function Stage({ editor, browser, hasTextColumn }: StageProps): ReactNode {
+  const { editorPlace, browserPlace } = useShares()
+  const isFilled = useIsFilled()
+  const dock = useIsOpen("dock") && (
+    <Split size="browser" at="right" side={browserPlace === "beside-dock" && browser}>
       <div className="h-full" data-region="terminal">
         <TabbedPane name="dock" />
       </div>
@@ -109,14 +138,12 @@ function Stage({ editor }: { readonly editor: ReactNode }): ReactNode {
     <Split size="dock" at="bottom" side={dock}>
       <div className="relative h-full" data-region="stage">
         <TrialSlot.Place className="stage-cover" />
-        <Split size="manifest" at="left" side={isWide && editor}>
-          <Covered by={!isWide && editor}>
-            <Split size="site" at="bottom" side={browserAt("below-diagram")}>
-              <Split size="browser" at="right" side={browserAt("beside-diagram")}>
-                <Pane name="diagram">
-                  <DiagramArea />
-                </Pane>
-              </Split>
+        <Split size="manifest" at="left" side={editorPlace === "beside-diagram" && editor}>
+          <Covered by={editorPlace === "covering" && editor}>
+            <Split size="browser" at="right" side={browserPlace === "beside-diagram" && browser}>
+              <Pane name="diagram">
+                <DiagramArea hasNotice={!hasTextColumn || isFilled} />
+              </Pane>
             </Split>
           </Covered>
         </Split>

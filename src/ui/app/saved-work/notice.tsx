@@ -25,7 +25,7 @@ const offersBackup: ReadonlySet<Notice["say"]> = new Set([
 
 const button = "shrink-0 rounded px-2 py-1 font-medium text-accent hover:bg-hover"
 
-/** The notice about opening or saving a cluster. It stays until dismissed, so it has its own row above the diagram. */
+/** The notice about opening or saving a cluster. It stays until dismissed, so it has a row of its own. */
 export function SavedClusterNotice() {
   const t = useText()
   const notice = useStore(shownNotice)

@@ -21,6 +21,7 @@ import { LimitNotice } from "./limit-notice.tsx"
 import { PlainEditor } from "./plain-editor.tsx"
 import { Problems } from "./problems.tsx"
 import { Result } from "./result.tsx"
+import { useEditorNeed } from "./use-editor-need.ts"
 import { useLargeEditor } from "./use-large-editor.ts"
 import { PaneBar, PaneButtons } from "../../widgets/pane-bar.tsx"
 import { EditsOnStage, OnStage } from "./on-stage.tsx"
@@ -51,6 +52,7 @@ export function InlineFrame(props: Props): ReactNode {
   const hasMessage = useHasTaskMessage(store, isOnStage ? "pane" : "text")
   const wasRefused = useStore(store, ({ applied }) => Boolean(applied?.finished.exit))
   const { Large, requestLoad } = useLargeEditor()
+  const textArea = useEditorNeed(store)
   const editor = (
     <DraftContext value={store}>
       <EditorFrame
@@ -67,7 +69,7 @@ export function InlineFrame(props: Props): ReactNode {
             <PaneButtons pane="editor" />
           </PaneBar>
         )}
-        <div className="isolate min-h-0 flex-1" onFocusCapture={onFocusText}>
+        <div ref={textArea} className="isolate min-h-0 flex-1" onFocusCapture={onFocusText}>
           {Large ? <Large fits={!isOnStage} /> : <PlainEditor problemsId={problemsId} fits={!isOnStage} />}
         </div>
         <div className="sticky bottom-0 bg-surface">

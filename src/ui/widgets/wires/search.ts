@@ -24,8 +24,8 @@ const sideCosts: Readonly<Record<Heading, Readonly<Record<"start" | "end", SideC
   across: { start: { left: 0, right: 0, top: 60, bottom: 60 }, end: { left: 0, right: 0, top: 60, bottom: 60 } },
 }
 const bendCost = 24
-/** For each pixel from the middle of a side. Above 1, the wires of a card leave it at one point. */
-const offCentreCosts = { fanningOut: 1.5, otherwise: 0.2 }
+/** For each pixel from the middle of a side. The wires that fan out of a card leave it at one point. */
+const offCentreCosts = { fanningOut: 4, otherwise: 0.2 }
 /** An arrowhead that is squeezed in between two neighbours seems to come from the other one. */
 const crampedCosts: Readonly<Record<Axis, number>> = { y: 90, x: 300 }
 const blockedCost = 10_000

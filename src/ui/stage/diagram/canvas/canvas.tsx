@@ -1,4 +1,4 @@
-import { use, useCallback, useMemo, type ReactNode } from "react"
+import { use, useCallback, useMemo, useRef, type ReactNode } from "react"
 import {
   ConnectionLineType,
   ConnectionMode,
@@ -33,6 +33,7 @@ import { Pointers, useNotes } from "./pointers.tsx"
 import { useCamera } from "./use-camera.ts"
 import { useCardEvents, type Gestures } from "./use-cards.ts"
 import { useLayout, useReused, useSize } from "./use-layout.ts"
+import { usePictureNeed } from "./use-picture-need.ts"
 import { edgesOf, isDrawn, useEndInFocus, WireView, type WireEdge } from "./wire-edge.tsx"
 
 interface Props {
@@ -122,6 +123,8 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
     width: Math.floor(width / slideZoom),
     height: Math.floor(height / slideZoom) - band,
   })
+  const canvas = useRef<HTMLDivElement>(null)
+  usePictureNeed(canvas, subject, layout)
   const baseZoom = slideZoom * layout.zoom
   const bandHeight = Math.floor(band / layout.zoom)
   const geometry = useMemo(() => ({ ...placed, height: placed.height + bandHeight }), [placed, bandHeight])
@@ -196,6 +199,7 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
 
   return (
     <div
+      ref={canvas}
       className="diagram-canvas"
       style={{ height: pane.height }}
       data-missing={missing || undefined}

@@ -72,6 +72,12 @@ export function layOut(subject: Subject, previous: Layout | undefined, viewport:
   return { ...placement, ...wiringOf(placement, previous?.routing) }
 }
 
+/** The height of the pane in which a view would leave nothing out. */
+export function heightNeeded(subject: Subject, viewport: Viewport): number {
+  const density = densities[level.tight] ?? densities[0]
+  return subject.draw(new Sheet({ ...viewport, density, previous: noMemory, reserve: 0 })).height
+}
+
 function placeBoxes(subject: Subject, previous: Placement | undefined, viewport: Viewport): Placement {
   const { pane, display } = viewport
   const { load } = subject

@@ -1,0 +1,106 @@
+// Shares a laptop's window between the panes. Each tool gets what its content needs, and the picture gets the rest.
+import type { PaneNeeds } from "../../view-state/pane-needs.ts"
+import { isGuided, isTimelineOpen, shownTab, type PaneName, type Panes } from "../../view-state/panes.ts"
+import type { Settings, SizedPane } from "../../view-state/settings.ts"
+import type { Size } from "../../widgets/rect.ts"
+
+/** "column": the sandbox's text column. "files": a column of full height. "covering": in the diagram's place. */
+export type EditorPlace = "column" | "files" | "beside-diagram" | "covering"
+export type BrowserPlace = "beside-diagram" | "beside-dock" | "below-editor"
+
+export interface Shares {
+  /** In pixels. */
+  readonly sizes: Readonly<Record<SizedPane, number>>
+  readonly editorPlace: EditorPlace
+  readonly browserPlace: BrowserPlace
+}
+
+const headerHeight = 40
+const timelineHeight = 34
+/** A narrower window has no room for three columns. */
+const wideMin = 1200
+/** Three nodes in a row, with the names of their Pods. */
+const pictureWidthMin = 480
+const editor = {
+  lineHeight: 18,
+  columnWidth: 7.2,
+  margins: 76,
+  widthMin: 360,
+  spareLines: 6,
+  linesMin: 12,
+  linesMax: 20,
+}
+const terminal = { rowHeight: 18, barsHeight: 44, rows: 10, emptyRows: 4 }
+const browserMin = { width: 240, height: 200 }
+const drawerHeightMin = 150
+
+const clamp = (min: number, value: number, max: number): number => Math.round(Math.max(min, Math.min(max, value)))
+
+function editorPlaceOf({ arrangement }: Panes, { width }: Size): EditorPlace {
+  if (arrangement === "sandbox") return "column"
+  if (width < wideMin) return "covering"
+  // A project needs the full height both for its requirements and for its files.
+  return arrangement === "project" ? "files" : "beside-diagram"
+}
+
+/** The terminal has rows to spare only while the picture does not need them. */
+function dockHeightOf(panes: Panes, { height }: Size, { pictureHeight, isTerminalUsed }: PaneNeeds): number {
+  // Troubleshooting is done in the terminal, and the sandbox gives one row to its timeline.
+  const share = panes.arrangement === "scenario" ? 0.4 : panes.arrangement === "sandbox" ? 0.29 : 0.32
+  const preferred = clamp(160, height * share, 400)
+  const isEmpty = shownTab(panes, "dock") === "terminal" && !isTerminalUsed && !isGuided(panes)
+  const least = terminal.barsHeight + terminal.rowHeight * (isEmpty ? terminal.emptyRows : terminal.rows)
+  const room = height - headerHeight - (isTimelineOpen(panes) ? timelineHeight : 0) - pictureHeight
+  return clamp(Math.min(least, preferred), room, preferred)
+}
+
+/** The inspector stands below the task, or below the sandbox's editor, which keeps its lines. */
+function drawerHeightOf(panes: Panes, { height }: Size, needs: PaneNeeds): number {
+  if (panes.arrangement !== "sandbox") return Math.round(height * 0.52)
+  const editorHeight = needs.editor.barsHeight + editor.linesMin * editor.lineHeight
+  const room = height - headerHeight - needs.noticeHeight - editorHeight
+  return clamp(Math.min(drawerHeightMin, height * 0.2), height * (panes.isEditorEnlarged ? 0.2 : 0.58), room)
+}
+
+export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenPanes">, needs: PaneNeeds): Shares {
+  const { width, height } = window
+  const isOpen = (pane: PaneName): boolean => shownTab(panes, pane) !== undefined && !panes.hiddenPanes.includes(pane)
+  const editorPlace = editorPlaceOf(panes, window)
+  const columns = {
+    reader: clamp(320, width * 0.32, 580),
+    sandbox: clamp(380, width * 0.32, 580),
+    brief: clamp(300, width * 0.23, 480),
+  }
+  const stageWidth =
+    width - columns[editorPlace === "files" ? "brief" : editorPlace === "column" ? "sandbox" : "reader"]
+
+  const { lines, columns: characters, barsHeight } = needs.editor
+  const textWidth = editor.margins + characters * editor.columnWidth
+  const editorWidth = clamp(editor.widthMin, textWidth, Math.min(640, width * 0.31, stageWidth - pictureWidthMin))
+  const textHeight = editor.lineHeight * clamp(editor.linesMin, lines + editor.spareLines, Infinity)
+  const editorHeightMax = Math.max(barsHeight + editor.linesMax * editor.lineHeight, height * 0.6)
+
+  const hasEditorBeside = isOpen("editor") && (editorPlace === "files" || editorPlace === "beside-diagram")
+  const browserWidth = clamp(browserMin.width, width * (panes.arrangement === "project" ? 0.18 : 0.25), 500)
+  const isCrowded =
+    hasEditorBeside && (editorPlace === "beside-diagram" || stageWidth - editorWidth - browserWidth < pictureWidthMin)
+  return {
+    editorPlace,
+    browserPlace: !isCrowded ? "beside-diagram" : isOpen("dock") ? "beside-dock" : "below-editor",
+    sizes: {
+      ...columns,
+      // An exam has no picture.
+      files: panes.arrangement === "exam" ? clamp(300, width * 0.3, 600) : editorWidth,
+      manifest: editorWidth,
+      browser: browserWidth,
+      site: clamp(
+        browserMin.height,
+        height - headerHeight - Math.min(editorHeightMax, barsHeight + textHeight),
+        height / 2,
+      ),
+      editor: Math.round(height * 0.52),
+      panel: drawerHeightOf(panes, window, needs),
+      dock: dockHeightOf(panes, window, needs),
+    },
+  }
+}
