@@ -26,7 +26,6 @@ export const selectors = {
   editor: "[data-editor]:not([data-region=task] *)",
   editorText: "[data-testid=monaco], [data-testid=plain-editor]",
   editorPart: "[data-testid=apply], .error-tint",
-  summary: "[data-testid=summary]",
   stage: "[data-region=stage]",
   site: "[data-testid=browser]",
   emptyFigure: "[data-region=stage] [data-testid=experiment]:not(:has([data-testid=run-chart], [data-testid=scene]))",

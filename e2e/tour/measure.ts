@@ -32,13 +32,14 @@ export interface Measurements {
   readonly terminalText: string
   /** How many lines the editor on the stage has room for, if there is one. */
   readonly editorLines: number | undefined
+  /** How many of its lines have text. */
+  readonly editorLinesUsed: number
   /** Its Apply button, and the line at fault. */
   readonly editorParts: readonly Sighting[]
   readonly messages: readonly Sighting[]
   readonly taskStatement: readonly Sighting[]
   readonly taskControls: readonly Sighting[]
   readonly scrollAreas: number
-  readonly isSummaryCutOff: boolean
   readonly cutOffCode: readonly string[]
   /** The panels that are still empty, or wider than their place. */
   readonly unreadablePanels: readonly string[]
@@ -199,6 +200,10 @@ export function measure(page: typeof selectors): Measurements {
     editorLines: all(`${page.editor} :is(${page.editorText})`).map((text) =>
       Math.floor(visibleBox(text).height / linePixels),
     )[0],
+    editorLinesUsed: Math.max(
+      all(`${page.editor} .view-line`).length,
+      ...all(`${page.editor} textarea`).map((field) => (field as HTMLTextAreaElement).value.split("\n").length),
+    ),
     // A long line may go on to the right.
     editorParts: all(`${page.editor} :is(${page.editorPart})`).map((part) => ({
       name: nameOf(part),
@@ -211,7 +216,6 @@ export function measure(page: typeof selectors): Measurements {
       .filter((each) => !each.closest(page.excerpt))
       .filter(isOnScreen)
       .filter(scrolls).length,
-    isSummaryCutOff: all(page.summary).some(scrolls),
     cutOffCode: all(`${page.lesson} :is(${page.code})`).filter(isCutOff).map(nameOf),
     unreadablePanels: all(page.panel)
       .filter((panel) => panel.ariaBusy === "true" || panel.scrollWidth > panel.clientWidth)

@@ -17,6 +17,8 @@ const textPixelsMin = 12
 const namedTextPixelsMin = 13
 const terminalRowsMin = 10
 const editorLinesMin = 20
+/** A shorter text needs room for this many more lines. */
+const spareLinesMin = 2
 const firstControlsMax = 12
 
 type Rule = (screen: Screen, situation: Situation) => readonly string[]
@@ -38,7 +40,6 @@ const rules: Readonly<Record<string, Rule>> = {
   "named card": ({ namedCards }) => obstructed(namedCards),
   text: ({ unseenMentions }, { phase, isPhone }) =>
     unseenMentions.flatMap((name) => when(phase === "opened" && !isPhone, `names "${name}", which is not in view`)),
-  summary: ({ isSummaryCutOff }) => when(isSummaryCutOff, "does not fit on the screen"),
   panel: ({ unreadablePanels }) => unreadablePanels.map((panel) => `"${panel}" is empty or cut off`),
   terminal: ({ terminalRows }, { usedTerminal, isPhone, phase }) => {
     const hasMadeWayForResult = isPhone && phase === "done" && terminalRows === 0
@@ -46,8 +47,8 @@ const rules: Readonly<Record<string, Rule>> = {
   },
   prompt: ({ terminalText }, { usedTerminal, phase }) =>
     when(usedTerminal && phase === "mistaken" && !/[$#]\s*$/.test(terminalText), "is out of view"),
-  editor: ({ editorLines = editorLinesMin, editorParts }, { usedEditor = false }) => [
-    ...when(editorLines < editorLinesMin, `shows ${editorLines} lines`),
+  editor: ({ editorLines = editorLinesMin, editorLinesUsed, editorParts }, { usedEditor = false }) => [
+    ...when(editorLines < Math.min(editorLinesMin, editorLinesUsed + spareLinesMin), `shows ${editorLines} lines`),
     ...(usedEditor ? obstructed(editorParts) : []),
     ...when(usedEditor && editorParts.length < 2, "does not show both Apply and the line at fault"),
   ],

@@ -37,6 +37,7 @@ export const browser = {
   redirectedFrom: "Redirected from",
   clear: "Clear cookies, cache and accepted certificates",
   responses: "Recent responses",
+  servers: "{{count}} servers",
   laneSummary_one: "1 request, {{failed}} failed",
   laneSummary_other: "{{count}} requests, {{failed}} failed",
   notLoaded: "This site cannot be reached",

@@ -1,4 +1,4 @@
-import { useEffect, type ReactNode } from "react"
+import { useEffect, type CSSProperties, type ReactNode } from "react"
 import { BrowserPreview, BrowserResponses } from "../../tools/browser/index.tsx"
 import { CaptionStrip } from "../../stage/diagram/caption.tsx"
 import { Dock } from "../dock/dock.tsx"
@@ -9,6 +9,9 @@ import { useSettings, showSheet } from "../../view-state/settings.ts"
 import { MaximizeButton } from "../../widgets/pane-bar.tsx"
 import { NoticesSlot, TrialSlot } from "../../widgets/slot.tsx"
 import { DiagramArea } from "./diagram-area.tsx"
+import { sharePhone } from "./share-window.ts"
+import { usePaneNeeds } from "../../view-state/pane-needs.ts"
+import { useSize } from "../../widgets/use-size.ts"
 import { TaskPane } from "./task-pane.tsx"
 import { TimeBar } from "./time-bar.tsx"
 import { SavedClusterNotice } from "../saved-work/notice.tsx"
@@ -19,7 +22,8 @@ import { useDiagramView } from "../../view-state/diagram-view.ts"
 function taskHeight(shown: Tab | "diagram", showsExperiment: boolean): string {
   // The height is fixed, so that an explanation does not move the slider from under the finger.
   if (shown === "diagram" && showsExperiment) return "h-[max(200px,100%-580px)] wide-low:h-auto"
-  if (shown === "diagram") return "fits-part max-h-[54%] has-data-[testid=guess]:max-h-[76%]"
+  if (shown === "diagram")
+    return "fits-part max-h-[clamp(40%,100%-var(--stage),54%)] has-data-[testid=guess]:max-h-[76%]"
   // Twenty lines of YAML, or ten rows of the terminal.
   if (paneOf(shown) === "editor") return "h-[max(40%,100%-465px)] wide-low:h-auto"
   return "max-h-[50%] has-data-lesson:max-h-[max(50%,100%-338px)]"
@@ -48,9 +52,12 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
     : listedTabs(panes).filter((tab) => only.includes(tab))
   const tabs = isTaskTab ? (["lesson", ...surfaces] as const) : surfaces
   const shown = tabs.find((tab) => tab === sheetOf(panes) && !hasFailed) ?? surfaces[0] ?? "terminal"
+  const [stageHeight, measureStage] = useSize("clientHeight")
+  const shares = sharePhone(stageHeight, usePaneNeeds())
   const showsSite = shown === "diagram" && !showsExperiment && !showsComparison
   const diagram = hasDiagram && (
     <div
+      ref={measureStage}
       className="flex h-full flex-col [container-type:size] one-pane:h-auto one-pane:[container-type:inline-size]"
       data-region="stage"
     >
@@ -58,8 +65,8 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
       <div className="min-h-0 flex-1 one-pane:h-72 one-pane:flex-none">
         <DiagramArea hasNotice={false} />
       </div>
-      {showsSite && <BrowserPreview />}
-      {showsSite && <BrowserResponses />}
+      {showsSite && shares.hasPreview && <BrowserPreview />}
+      {showsSite && <BrowserResponses lanesMax={shares.responseLanes} />}
       {arrangement === "sandbox" && !showsExperiment && <CaptionStrip />}
       {isOnePane && <TimeBar />}
     </div>
@@ -76,6 +83,7 @@ export function PhoneWorkspace({ only }: { readonly only?: readonly Tab[] }): Re
         <div
           hidden={maximized !== undefined && maximized !== "task"}
           className={`grid ${taskHeight(shown, showsExperiment)} shrink-0 grid-cols-1 grid-rows-1 border-b border-line wide-low:max-h-none! wide-low:w-[44%] wide-low:border-r`}
+          style={{ "--stage": `${shares.stageHeight}px` } as CSSProperties}
           data-region="task"
         >
           <TaskPane />

@@ -1,4 +1,4 @@
-// Shares a laptop's window between the panes. Each tool gets what its content needs, and the picture gets the rest.
+// Shares the window between the panes. Each tool gets what its content needs, and the picture gets the rest.
 import type { PaneNeeds } from "../../view-state/pane-needs.ts"
 import { isGuided, isTimelineOpen, shownTab, type PaneName, type Panes } from "../../view-state/panes.ts"
 import type { Settings, SizedPane } from "../../view-state/settings.ts"
@@ -76,7 +76,7 @@ export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenP
 
   const { lines, columns: characters, barsHeight } = needs.editor
   const textWidth = editor.margins + characters * editor.columnWidth
-  const editorWidth = clamp(editor.widthMin, textWidth, Math.min(640, width * 0.31, stageWidth - pictureWidthMin))
+  const editorWidth = clamp(editor.widthMin, textWidth, Math.min(640, width * 0.35, stageWidth - pictureWidthMin))
   const textHeight = editor.lineHeight * clamp(editor.linesMin, lines + editor.spareLines, Infinity)
   const editorHeightMax = Math.max(barsHeight + editor.linesMax * editor.lineHeight, height * 0.6)
 
@@ -102,5 +102,32 @@ export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenP
       panel: drawerHeightOf(panes, window, needs),
       dock: dockHeightOf(panes, window, needs),
     },
+  }
+}
+
+export interface PhoneShares {
+  /** What the task leaves to the surface below it, where it can. */
+  readonly stageHeight: number
+  /** Whether the top of the watched site is shown below the diagram. */
+  readonly hasPreview: boolean
+  /** How many lanes the list of its responses may have. */
+  readonly responseLanes: number
+}
+
+const phone = { pictureHeightMin: 220, tabsHeight: 36, previewHeight: 72, laneHeight: 16, lanesMargin: 13 }
+const responseLanes = { min: 2, max: 7 }
+
+/** On a phone, the site gives way to the picture first, then its responses, and then the task. `height` is that of the stage. */
+export function sharePhone(height: number, { pictureHeight }: PaneNeeds): PhoneShares {
+  const heightOf = (lanes: number): number => phone.lanesMargin + lanes * phone.laneHeight
+  const spare = height - Math.max(phone.pictureHeightMin, pictureHeight)
+  return {
+    stageHeight: pictureHeight + phone.tabsHeight + heightOf(responseLanes.min),
+    hasPreview: spare >= phone.previewHeight + heightOf(responseLanes.max),
+    responseLanes: clamp(
+      responseLanes.min,
+      Math.floor((spare - phone.lanesMargin) / phone.laneHeight),
+      responseLanes.max,
+    ),
   }
 }

@@ -4,9 +4,10 @@ import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
 import { follow } from "../../cluster/engine/connection.ts"
 import { useShowsOnlyListed } from "../../cluster/engine/policy.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { useScreen } from "../../navigation/navigate.ts"
-import { diagramView, showDefaultView, useDiagramView } from "../../view-state/diagram-view.ts"
+import { currentScreen, useScreen } from "../../navigation/navigate.ts"
+import { diagramView, showDefaultView, showView, useDiagramView } from "../../view-state/diagram-view.ts"
 import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
+import { settings } from "../../view-state/settings.ts"
 import { forgetVersions } from "./cards/colours.ts"
 import { useDirection } from "./direction.ts"
 
@@ -30,12 +31,31 @@ export function useMapForLargeSystems(): void {
     ({ diagram }) => showsCalls && (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
   )
   useEffect(() => {
-    if (isChosen || !(isLarge || isDirected)) return
+    if (isChosen || isStepFolded || !(isLarge || isDirected)) return
     showDefaultView(isDirected ? "cluster" : "application")
     // The command that made the system large runs in slow motion, for messages that the map does not draw.
     if (!isDirected) follow(false)
   }, [isChosen, isLarge, isDirected])
 }
+
+/** Whether the current step of a lesson has had its Cluster view replaced. The learner can then choose that again. */
+let isStepFolded = false
+
+/** Shows the map in place of a Cluster view that does not fit, unless the user has chosen that view. */
+export function foldToMap(): void {
+  const isLesson = currentScreen().type === "lesson"
+  if (isLesson ? isStepFolded : diagramView.getState().isChosen) return
+  isStepFolded = isLesson
+  showDefaultView("application")
+  follow(false)
+}
+
+// The next step has another picture, and other room for it.
+settings.subscribe(({ layout }, before) => {
+  if (layout === before.layout || !isStepFolded) return
+  isStepFolded = false
+  if (!diagramView.getState().isChosen) showView("cluster")
+})
 
 world.subscribe(({ booted }, before) => {
   if (booted === before.booted) return

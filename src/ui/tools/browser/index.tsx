@@ -18,15 +18,12 @@ const PagePreview = lazyComponent(async () => (await import("./browser-pane.tsx"
   heavy: true,
 })
 
-/** A phone has no room for a watched site beside the diagram. It shows the top of it below, if its stage is high enough. */
+/** A phone has no room for a watched site beside the diagram. It shows the top of it below. */
 export function BrowserPreview(): ReactNode {
   const isWatched = useWorld(({ browser }) => browser.autoRefresh)
   return (
     isWatched && (
-      <div
-        inert
-        className="hidden h-18 shrink-0 flex-col overflow-hidden border-t border-line [container:browser/size] [@container(height>370px)]:flex"
-      >
+      <div inert className="flex h-18 shrink-0 flex-col overflow-hidden border-t border-line [container:browser/size]">
         <PagePreview />
       </div>
     )
@@ -34,7 +31,7 @@ export function BrowserPreview(): ReactNode {
 }
 
 /** While the Browser pane is out of view, the responses to its auto-refresh show below the diagram. */
-export function BrowserResponses() {
+export function BrowserResponses({ lanesMax }: { readonly lanesMax?: number }): ReactNode {
   const { autoRefresh, visits } = useWorld(({ browser }) => browser)
-  return autoRefresh && <ResponseStrip visits={visits} />
+  return autoRefresh && <ResponseStrip visits={visits} rowsMax={lanesMax} />
 }

@@ -50,8 +50,16 @@ function useHeldVisits(recent: readonly Visit[]): readonly Visit[] | undefined {
   return last && last.number <= latest && siteOf(last) === siteOf(recent.at(-1)) ? hold?.visits : undefined
 }
 
+const foldedLaneOf = (visit: Visit): string => (visit.origin ? `Pods ${versionOf(visit)}` : laneOf(visit))
+
+interface Props {
+  readonly visits: readonly Visit[]
+  /** With more Pods than this, those of one version share a lane. */
+  readonly rowsMax?: number | undefined
+}
+
 /** Recent responses from left to right, with a lane for each Pod and a colour for each version. */
-export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] }): ReactNode {
+export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode {
   const t = useText()
   const pods = useWorld((state) => state.pods)
   // Where only listed objects are known, a Pod that is absent may still exist.
@@ -61,7 +69,8 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
   const recent = fitting(visits)
   const held = useHeldVisits(recent)
   const shown = held ?? recent
-  const lanes = [...groupBy(shown, laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
+  const isFolded = groupBy(shown, laneOf).size > rowsMax
+  const lanes = [...groupBy(shown, isFolded ? foldedLaneOf : laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
     <div className="max-h-2/5 shrink-0 overflow-y-auto border-t border-line bg-surface px-3 py-1.5 text-small">
       <p className="mb-0.5 font-medium compact:hidden low-browser:sr-only">
@@ -70,11 +79,14 @@ export function ResponseStrip({ visits }: { readonly visits: readonly Visit[] })
       <ul aria-label={t("browser>responses")} data-testid="browser-responses">
         {lanes.map(([lane, own]) => {
           const first = own[0] as Visit
+          const servers = new Set(own.map(serverOf)).size
           return (
             <li key={lane} className="flex h-4 items-center gap-1.5">
               {/* Pods of one workload differ at the end of their names, so the start is cut. */}
               <span dir="rtl" className="min-w-0 flex-1 truncate text-left text-muted">
-                {first.origin ? (
+                {servers > 1 ? (
+                  <bdi className="text-text">{t("browser>servers", { count: servers })}</bdi>
+                ) : first.origin ? (
                   <bdi translate="no" className={isGone(first) ? "line-through" : "text-text"}>
                     {serverOf(first)}
                   </bdi>

@@ -7,6 +7,8 @@ import { isWide, type Connection, type Terrain } from "./terrain.ts"
 export const portPitch = 22
 /** A wire meets a card no nearer than this to a corner. */
 export const cornerGap = 8
+/** A wire that would bend by no more than this is drawn straight. */
+const kinkMax = 14
 /** A curve needs a gap of this height between two rows. */
 const curveHeightMin = 8
 
@@ -45,10 +47,9 @@ function verticalWays({ start, end, heading }: Connection, terrain: Terrain): re
   const [startY, endY] = heading === "down" ? [start.y + start.height, end.y] : [start.y, end.y + end.height]
   if (startY < endY !== (heading === "down")) return []
   return [0, portPitch, -portPitch].flatMap((offset) => {
-    const endX = within(end, centre(isWide(end) && !isWide(start) ? start : end).x + offset)
-    const middle = within(start, isWide(start) ? endX : centre(start).x)
-    // A wire that is almost straight would have a kink.
-    const startX = Math.abs(middle - endX) <= 3 ? endX : middle
+    const preferredX = centre(isWide(end) && !isWide(start) ? start : end).x + offset
+    const startX = within(start, isWide(start) ? within(end, preferredX) : centre(start).x)
+    const endX = within(end, Math.abs(startX - preferredX) <= kinkMax ? startX : preferredX)
     const ways = curvesBetween({ x: startX, y: startY }, { x: endX, y: endY }, terrain)
     return ways.map((points) => ({ points, isVertical: true }))
   })

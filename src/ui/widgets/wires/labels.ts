@@ -56,4 +56,4 @@ export function firstFreePlace(
 }
 
 export const placesAlong = (shape: Shape, size: Size): readonly Rect[] =>
-  pointsToTry(shape).flatMap((point) => placesAround(point, size, 4))
+  pointsToTry(shape).flatMap((point) => placesAround(point, size, 5))

@@ -10,7 +10,7 @@
 // For example, a Service's wire curves straight to the top Pod of a node. For the Pod below that one, it curves to the
 // node's left edge, descends there and enters the Pod from the side.
 //
-// Labels are placed last, beside their wires. A label that has no free place is left out.
+// Labels are placed last, beside their wires and outside other frames. A label that has no free place is left out.
 import { centre, nearestPoint, type Point, type Rect } from "../rect.ts"
 import { curvesBetween, directWays } from "./direct.ts"
 import { Grid } from "./grid.ts"
@@ -56,7 +56,11 @@ export function routesOf(
     const shape = shapes.get(connection) ?? { points: [] }
     const labelPlace =
       labelSize &&
-      firstFreePlace(placesAlong(shape, labelSize), { ...terrain, obstacles }, [...segments, ...segmentsAlong(shape)])
+      firstFreePlace(
+        placesAlong(shape, labelSize),
+        { ...terrain, obstacles: [...obstacles, ...framesInTheWay(connection, terrain)] },
+        [...segments, ...segmentsAlong(shape)],
+      )
     if (labelPlace && !isOnDemand) obstacles.push(labelPlace)
     return labelPlace ? { ...shape, labelPlace } : shape
   })

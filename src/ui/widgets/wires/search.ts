@@ -19,8 +19,8 @@ type SideCosts = Readonly<Record<Side, number>>
 
 /** Requests arrive at the top or the left of a card, and control at its bottom or its right. */
 const sideCosts: Readonly<Record<Heading, Readonly<Record<"start" | "end", SideCosts>>>> = {
-  down: { start: { bottom: 0, left: 160, right: 160, top: 300 }, end: { top: 0, left: 20, right: 200, bottom: 200 } },
-  up: { start: { top: 0, left: 160, right: 160, bottom: 300 }, end: { bottom: 0, right: 20, left: 200, top: 200 } },
+  down: { start: { bottom: 0, left: 400, right: 400, top: 600 }, end: { top: 0, left: 20, right: 200, bottom: 200 } },
+  up: { start: { top: 0, left: 400, right: 400, bottom: 600 }, end: { bottom: 0, right: 20, left: 200, top: 200 } },
   across: { start: { left: 0, right: 0, top: 60, bottom: 60 }, end: { left: 0, right: 0, top: 60, bottom: 60 } },
 }
 const bendCost = 24

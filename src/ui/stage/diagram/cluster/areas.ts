@@ -9,10 +9,10 @@ import { detailRow, objectCard, problemRow, terminatingPhrase } from "../cards/o
 import { podCard, podHeight } from "../cards/pod-card.ts"
 import { columnsOf, flow as placeInLines, slots, type Area } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
-import { apiServerService, areSettled, keepsController, type ClusterFacts } from "./facts.ts"
+import { apiServerService, areSettled, isEssential, keepsController, type ClusterFacts } from "./facts.ts"
 import type { Flow } from "./flow.ts"
 import { foldPods } from "./folded-pods.ts"
 
@@ -55,7 +55,7 @@ function inCallOrder(sheet: Sheet, { graph }: ClusterFacts, flow: Flow, groups: 
   return groups.toSorted((a, b) => depthOf(a) - depthOf(b))
 }
 
-/** The areas, without their heights. Where several workloads have visitors, only those get one. */
+/** The areas, without their heights. Where several workloads have visitors, only those and the ones with a fault get one. */
 export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: Omit<Area, "y">): readonly Region[] {
   const isByNamespace = sheet.shows("namespaces")
   const members = [...facts.appearances.values()].filter(
@@ -65,7 +65,14 @@ export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: O
   const empty = (isByNamespace ? (facts.graph.namespaces ?? []) : []).filter((name) => !occupied.has(name))
   const all = [...occupied, ...empty.map((name): Group => [name, []])]
   const visited = all.filter(([, own]) => own.some(({ object }) => flow.reached.has(object.key)))
-  const groups = inCallOrder(sheet, facts, flow, isByNamespace || visited.length < 2 ? all : visited)
+  const isKept = (group: Group): boolean =>
+    visited.includes(group) || group[1].some(({ object }) => isEssential(facts, object))
+  const groups = inCallOrder(
+    sheet,
+    facts,
+    flow,
+    isByNamespace || visited.length < 2 || sheet.fold >= fold.nodes ? all : all.filter(isKept),
+  )
   const { gap } = sheet.density
   const columns = columnsOf(groups.length, Math.floor((area.width + gap) / (areaWidthMin + gap)))
   const width = Math.floor((area.width + gap) / columns - gap)

@@ -7,6 +7,7 @@ import { MessageLayer } from "../packets/message-layer.tsx"
 import { useIsLarge } from "../request.ts"
 import { JourneyLayer } from "../visits/journey-layer.tsx"
 import { clusterSubject } from "./layout.ts"
+import { MapFold } from "./map-fold.tsx"
 import { useClusterFacts } from "./use-facts.ts"
 import { useOpenNode } from "./use-open-node.ts"
 
@@ -28,9 +29,10 @@ export function ClusterView(): ReactNode {
 }
 
 function Cards(): ReactNode {
-  const facts = useClusterFacts()
+  const closed = useClusterFacts()
   const openNode = useOpenNode()
-  const subject = useMemo(() => clusterSubject({ ...facts, openNode }), [facts, openNode])
+  const facts = useMemo(() => ({ ...closed, openNode }), [closed, openNode])
+  const subject = useMemo(() => clusterSubject(facts), [facts])
   if (facts.hosts.length === 0) return null
   return (
     <Canvas subject={subject}>
@@ -38,6 +40,7 @@ function Cards(): ReactNode {
         <>
           <JourneyLayer layout={layout} />
           <MessageLayer geometry={geometry} />
+          <MapFold facts={facts} fits={layout.fits} />
         </>
       )}
     </Canvas>

@@ -1,5 +1,5 @@
 import { callLinks } from "../call-links.ts"
-import { densities, foldingScales, level } from "../layout/density.ts"
+import { densities, fold, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
@@ -11,6 +11,7 @@ import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { faultyIds, withRole, type ClusterFacts } from "./facts.ts"
 import { flowOf, type Flow } from "./flow.ts"
+import { withoutNodes } from "./folds.ts"
 import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
 import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
 import { placeRequestRows } from "./request-rows.ts"
@@ -60,6 +61,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : `cards ${facts.openNode?.name}`,
     scales: foldingScales,
+    displayAt: (step, display) => (step >= fold.nodes ? withoutNodes(facts, display) : display),
     keptInView: facts.openNode
       ? [`${facts.openNode.name}:disk`, facts.openNode.name]
       : [...faultyIds(facts), ...visits.sources.map(({ id }) => id)],

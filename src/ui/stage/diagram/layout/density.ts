@@ -38,8 +38,10 @@ export const fold = {
   pods: 2,
   /** Healthy workloads, and the control plane. */
   controllers: 3,
+  /** The nodes, so that each Pod's card has a whole line. */
+  nodes: 4,
   /** The Services that no request passes. */
-  services: 4,
+  services: 5,
 } as const
 
 /** A level of detail, and how much the whole view is enlarged. */
@@ -68,7 +70,7 @@ export const scales: readonly Scale[] = [
 /** For a view that can fold. */
 export const foldingScales: readonly Scale[] = [
   ...scales,
-  ...[fold.extras, fold.pods, fold.controllers, fold.services].map((each) => ({
+  ...[fold.extras, fold.pods, fold.controllers, fold.nodes, fold.services].map((each) => ({
     level: level.packed,
     zoom: 1,
     fold: each,

@@ -25,6 +25,8 @@ export interface Subject {
   readonly scales?: readonly Scale[]
   /** Whether those fill a projector, and so replace the zoom of presentation mode. Such a view keeps no places free. */
   readonly fillsPane?: boolean
+  /** What it draws at one of the steps of `fold`. */
+  readonly displayAt?: (fold: number, display: Display) => Display
   /** The cards that the camera shows where the view does not fit, the most important first. */
   readonly keptInView?: readonly string[]
   /** What the narrator and the Outline say before the cards. */
@@ -59,6 +61,8 @@ export interface Viewport {
 
 /** How much height a view that the user must pan may spend on keeping its cards in place. */
 const wasteMax = 60
+/** What a further fold must save in a view that it does not make fit. */
+const foldGainMin = 20
 /** A pane that grows by more than this, as when the terminal closes, is laid out again. */
 export const growthMax = 60
 const noMemory: Memory = new Map()
@@ -87,7 +91,8 @@ function placeBoxes(subject: Subject, previous: Placement | undefined, viewport:
   const draw = ({ level: detail, zoom, fold }: Scale, memory: Memory, reserve: number): Placement => {
     const room = { width: Math.floor(pane.width / zoom), height: Math.floor(pane.height / zoom) }
     const density = densities[detail] ?? densities[0]
-    const sheet = new Sheet({ ...viewport, pane: room, density, fold, previous: memory, reserve })
+    const shown = subject.displayAt?.(fold ?? 0, display) ?? display
+    const sheet = new Sheet({ ...viewport, display: shown, pane: room, density, fold, previous: memory, reserve })
     const drawing = subject.draw(sheet)
     return {
       ...drawing,
@@ -131,7 +136,12 @@ function placeBoxes(subject: Subject, previous: Placement | undefined, viewport:
     (scale) => isCurrent(scale) || (scale.level >= firstLevel && isWideEnough(scale)),
   )
   const fresh = (from = 0): Placement | undefined => firstThatFits(usable.slice(from), 1)
-  const overflowing = (): Placement => attempt(usable.at(-1) ?? { level: level.packed, zoom: 1 }, noMemory, 0)
+  // A later fold is not always lower.
+  const overflowing = (): Placement =>
+    usable
+      .filter((scale) => scale.level === level.packed)
+      .map((scale) => attempt(scale, noMemory, 0))
+      .reduce((best, each) => (!best.fits && (each.fits || each.height < best.height - foldGainMin) ? each : best))
 
   const current = usable.findIndex(isCurrent)
   if (previous?.key !== key || pane.height > previous.pane.height + growthMax) return fresh() ?? overflowing()

@@ -38,7 +38,12 @@ export function mapSubject(model: MapModel): Subject {
       graph.nodes.length +
       graph.links.length +
       [...insides.values()].reduce((sum, { objects }) => sum + objects.length, 0),
-    keptInView: present(facts.openPod?.object.key, opened, cause && (nodeOf.get(cause.key) ?? cause.key)),
+    keptInView: present(
+      facts.openPod?.object.key,
+      opened,
+      cause && (nodeOf.get(cause.key) ?? cause.key),
+      ...facts.visits.sources.map(({ id }) => id),
+    ),
     draw: (sheet) => drawMap(sheet, model),
   }
 }

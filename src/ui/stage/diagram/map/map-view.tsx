@@ -104,8 +104,7 @@ function SystemMap({ model, onLayout }: Props): ReactNode {
   // In a lesson, open cards say their faults themselves, and need the room.
   const hasBar = !model.isDetailed || (!isLesson && units.length > 1) || facts.chosenCall !== undefined
   const isAsDefault = facts.toggled.size === 0 && !facts.openPod && !isAboutInside(facts)
-  // The words of a fault make an open card grow, and must not close it.
-  const canClose = model.isDetailed && units.length > 1 && isAsDefault && facts.system.faults.length === 0
+  const canClose = model.isDetailed && units.length > 1 && isAsDefault
   return (
     <div className="relative flex size-full flex-col">
       <div className="min-h-0 flex-1">
