@@ -25,10 +25,11 @@ export const withPolicy = (html: string, policy: Policy): string =>
 const self = "'self'"
 const inline = "'unsafe-inline'"
 
-/** The hashes of the two scripts in ui/tools/browser/frame-document.ts. Its test checks them. */
+/** The hashes of the scripts in ui/tools/browser/frame-document.ts. Its test checks them. */
 export const browserPaneScripts: readonly string[] = [
   "'sha256-x7P6aMLVRitUVmgzslmKW4w4IUSP2upeALGCpwz1Am0='",
   "'sha256-usOnIyNJyxbKBCKRk6Mec82/Tpy2LDyetf+fUP5cOww='",
+  "'sha256-kgvXeY58BX8OC87+6mT/+dzddIQ6WN2gqTKej4mVZ7o='",
 ]
 
 /** The document in which the Browser pane shows a simulated page. It loads nothing from a network. */

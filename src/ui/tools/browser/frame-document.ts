@@ -14,7 +14,7 @@ export interface FrameNavigation {
 
 /**
  * Shows the HTML that the pane posts, and reports clicks and forms instead of letting them navigate. If you change
- * this script or the next, update its hash in worker/protocol/content-policy.ts.
+ * one of these scripts, update its hash in worker/protocol/content-policy.ts.
  */
 export const frameScript = `
 const root = document.documentElement
@@ -70,6 +70,34 @@ addEventListener("keydown", (event) => {
 })
 `
 
+/**
+ * A refresh often changes only some text, such as the name of the Pod that answered. This script then replaces that
+ * text, which spares the browser the layout of a new document. Its listener must come before that of `frameScript`,
+ * whose variables it uses. Where a host does not allow its hash, every refresh replaces the document.
+ */
+export const refreshScript = `
+addEventListener("message", (event) => {
+  if (event.source !== parent || !event.data.keepScroll) return
+  const textsOf = (element) => {
+    const walker = document.createTreeWalker(element, NodeFilter.SHOW_TEXT)
+    const texts = []
+    while (walker.nextNode()) texts.push(walker.currentNode)
+    return texts
+  }
+  const next = document.implementation.createHTMLDocument().documentElement
+  next.innerHTML = event.data.html
+  for (const link of next.querySelectorAll("a[data-link]")) link.setAttribute("href", "about:blank")
+  const [shown, fresh] = [textsOf(root), textsOf(next)]
+  if (shown.length !== fresh.length) return
+  const changes = shown.flatMap((text, i) => (text.data === fresh[i].data ? [] : [[text, fresh[i].data, fresh[i]]]))
+  for (const [text, , copy] of changes) copy.data = text.data
+  if (!next.isEqualNode(root)) return
+  event.stopImmediatePropagation()
+  clearTimeout(waiting)
+  for (const [text, data] of changes) text.data = data
+})
+`
+
 export const frameSandbox = "allow-scripts allow-forms"
 
-export const frameDocument = `<!doctype html>${policyTag(browserPanePolicy)}<script>${frameScript}</script><script>${keyScript}</script>`
+export const frameDocument = `<!doctype html>${policyTag(browserPanePolicy)}<script>${refreshScript}</script><script>${frameScript}</script><script>${keyScript}</script>`

@@ -111,7 +111,31 @@ const asText = (text: string): SafePage => ({
   omitted: [],
 })
 
+/** A refreshing pane gets the same few pages in turn, one from each Pod. The newest is last. */
+const recent: { readonly page: Page; readonly safe: SafePage }[] = []
+const recentMax = 8
+
+type Content = Pick<Resource, "contentType" | "body">
+const hasSameContent = (a: Content, b: Content): boolean => a.contentType === b.contentType && a.body === b.body
+
+const looksTheSame = (a: Page, b: Page): boolean =>
+  a.visit.url === b.visit.url &&
+  hasSameContent(a, b) &&
+  a.resources.length === b.resources.length &&
+  a.resources.every((resource, i) => {
+    const other = b.resources[i]
+    return other?.url === resource.url && other.result === resource.result && hasSameContent(resource, other)
+  })
+
 export function safePage(page: Page): SafePage {
+  const known = recent.find((each) => looksTheSame(each.page, page))
+  if (known) return known.safe
+  const safe = madeSafe(page)
+  if (recent.push({ page, safe }) > recentMax) recent.shift()
+  return safe
+}
+
+function madeSafe(page: Page): SafePage {
   const { contentType, body } = page
   if (contentType.startsWith("image/"))
     return { html: `<img alt="" style="max-width: 100%" src="${dataUrl(page)}">`, omitted: [] }
