@@ -163,8 +163,10 @@ export class RunLoop {
 
   /** The time at which a fast-forward stops to ask. What has already run can be watched again at any speed. */
   #fastForwardLimit(): number {
-    const { timing, history, policy } = this.#state
+    const { timing, history } = this.#state
     if (!timing.isHurried || this.#confirmed === "endRun") return Infinity
+    // Reading the policy evaluates the run's goals, which is too slow for every tick in real time.
+    const { policy } = this.#state
     if (policy.spendsExamTime && !this.#confirmed) return history.end
     return Math.max(policy.fastUntil ?? Infinity, history.end)
   }
