@@ -8,6 +8,17 @@ const frameMillis = 100
 /** The part of each run that is recorded, in its own seconds. */
 const recorded = { from: 1, until: 9 }
 
+/** Runs in the figure's document. Its animations follow real time, so this holds them at the time of the fake clock. */
+function holdAnimations(): void {
+  for (const animation of document.getAnimations()) {
+    if (animation instanceof CSSTransition || animation instanceof CSSAnimation) continue
+    // Pausing clears the start time.
+    animation.id ||= String(animation.startTime)
+    animation.pause()
+    animation.currentTime = performance.now() - Number(animation.id)
+  }
+}
+
 export async function recordReadmeFigure(setup: Setup): Promise<void> {
   const page = await newPage(setup, { viewport: { width: 740, height: 900 }, deviceScaleFactor: 1 })
   await page.clock.install()
@@ -25,6 +36,7 @@ export async function recordReadmeFigure(setup: Setup): Promise<void> {
     await page.mouse.move(0, 0)
     while ((await timeShown()) < recorded.until) {
       await page.clock.runFor(frameMillis)
+      await figure.getByTestId("scene").evaluate(holdAnimations)
       if ((await timeShown()) >= recorded.from) stills.push({ png: await element.screenshot(), millis: frameMillis })
     }
     await page.clock.runFor(20_000)

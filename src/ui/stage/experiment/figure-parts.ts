@@ -3,7 +3,8 @@ import { endValues, runKey, type Experiment, type FigureRun } from "../../../wor
 import { chooseRows, rowIn } from "../../../worker/protocol/figure.ts"
 import { chooseScene, momentOf, type ScenePlan } from "../../../worker/protocol/scene.ts"
 import { planRows, type RowPlan } from "../../widgets/run-chart/row-plan.ts"
-import { naturalSize, type Size } from "../../widgets/scene/layout.ts"
+import type { Size } from "../../widgets/rect.ts"
+import { naturalSize } from "../../widgets/scene/layout.ts"
 import { leadingResults, rankResults, type RankedResult } from "./finding.ts"
 
 export interface FigureParts {

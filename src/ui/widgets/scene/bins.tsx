@@ -1,8 +1,9 @@
 import type { ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { spanAt, type Resource, type Scene, type ScenePlan, type ScenePod } from "../../../worker/protocol/scene.ts"
+import type { Rect, Size } from "../rect.ts"
 import { StatusShape } from "../shape.tsx"
-import { boxStyle, inset, nodesByZone, slotsOf, staysOf, type Box, type Size } from "./layout.ts"
+import { boxStyle, inset, nodesByZone, slotsOf, staysOf } from "./layout.ts"
 import { podStyle, type PodProps } from "./pod-card.tsx"
 import { noteText, requestText } from "./scene-text.ts"
 
@@ -36,7 +37,7 @@ export function Bins({ scene, plan, resource, size: { width, height }, colourOf,
   const left = (width + gap - pitch * (nodes.length + trayColumns)) / 2
   const tray = { x: left + nodes.length * pitch, y: 0, width: trayColumns * pitch - gap, height }
   const waitingSlots = slotsOf(stays.filter(({ node }) => node === undefined))
-  const blocks = new Map<number, Box>()
+  const blocks = new Map<number, Rect>()
   for (const [slot, own] of waitingSlots.entries()) {
     const stay = spanAt(own, at)
     const slotWidth = (tray.width - 2 * inset) / waitingSlots.length

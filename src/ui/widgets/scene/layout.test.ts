@@ -1,13 +1,12 @@
 import { describe, expect, test } from "vitest"
 import { podSpan, sceneAxis, sceneNode, scenePod, sceneWith } from "../../../dev/testing/stored-scene.ts"
-import type { Dot, ScenePlan } from "../../../worker/protocol/scene.ts"
-import { layoutScene, spanIn, type Box } from "./layout.ts"
-import { paceOf } from "./pace.ts"
-import { dotsAt } from "./requests.ts"
+import type { ScenePlan } from "../../../worker/protocol/scene.ts"
+import type { Rect } from "../rect.ts"
+import { layoutScene, spanIn } from "./layout.ts"
 
 const plan: ScenePlan = { subject: "pods", workloads: ["web"], hasRequests: true, countsServed: false, gauges: [] }
 const size = { width: 700, height: 260 }
-const overlap = (a: Box, b: Box) =>
+const overlap = (a: Rect, b: Rect) =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 describe("the places of Pods", () => {
@@ -50,34 +49,5 @@ describe("the places of Pods", () => {
     expect(boxes.filter(({ x, y, ...box }) => x < 0 || x + box.width > width || y + box.height > size.height)).toEqual(
       [],
     )
-  })
-})
-
-describe("a drawn request", () => {
-  const layout = layoutScene(sceneWith({ pods: [scenePod()] }), plan, size)
-  const pace = paceOf(sceneAxis, [], 30)
-  const drawnAfter = (seconds: number, dot: Partial<Dot>) =>
-    dotsAt(
-      [{ sentAt: 30, endedAt: 30, outcome: "served", count: 1, ...dot }],
-      layout,
-      pace,
-      pace.timeAt(pace.watchedAt(30) + seconds),
-    )[0]
-
-  test("bounces off the Service if it reached no Pod", () => {
-    const cross = drawnAfter(0.3, { outcome: "refused" })
-    expect(cross?.shape).toBe("cross")
-    expect(cross?.x).toBeLessThan(layout.entrance.x)
-  })
-
-  test("goes to its Pod, and disappears there if it was served", () => {
-    const { x = 0, y = 0, width = 0 } = layout.seats[0]?.box ?? {}
-    expect(drawnAfter(0.5, { pod: 0 })).toMatchObject({ shape: "dot", x: x + width / 2, y: y - 6 })
-    expect(drawnAfter(1, { pod: 0 })).toBeUndefined()
-  })
-
-  test("waits as a ring until it times out", () => {
-    const timeout = { pod: 0, outcome: "timeout", endedAt: pace.timeAt(pace.watchedAt(30) + 2) } as const
-    expect([1, 2.2].map((seconds) => drawnAfter(seconds, timeout)?.shape)).toEqual(["ring", "cross"])
   })
 })

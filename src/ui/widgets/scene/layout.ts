@@ -3,6 +3,7 @@ import { groupBy } from "../../../core/base/group.ts"
 import type { Interval } from "../../../worker/protocol/history.ts"
 import {
   bindingSeconds,
+  isLoss,
   shownPods,
   spanAt,
   type PodSpan,
@@ -12,16 +13,7 @@ import {
   type ScenePod,
   type SceneWorkload,
 } from "../../../worker/protocol/scene.ts"
-
-export interface Point {
-  readonly x: number
-  readonly y: number
-}
-
-export interface Box extends Point {
-  readonly width: number
-  readonly height: number
-}
+import { boundsOf, widened, type Rect, type Size } from "../rect.ts"
 
 /** A Pod's time in one place: on a node, or waiting for one. */
 export interface Stay extends Interval {
@@ -35,29 +27,36 @@ export interface Stay extends Interval {
 export interface Seat extends Stay {
   /** When another Pod takes it. */
   readonly takenAt: number
-  readonly box: Box
+  readonly box: Rect
+  /** Where its line ends. Tiles have no room for lines between them, so theirs ends at the border of their block. */
+  readonly end: Rect
 }
 
 /** The column of a node, or of the Pods that have none. */
 export interface Column {
   readonly node: SceneNode | undefined
-  readonly box: Box
+  readonly box: Rect
+}
+
+/** The places of the texts beside the users. Each is set only if the run needs it. */
+export interface Captions {
+  /** How many requests a dot stands for. */
+  readonly perDot: Rect | undefined
+  /** Why requests fail before they reach a Pod. On a phone, it has the other's place while it is shown. */
+  readonly loss: Rect | undefined
 }
 
 export interface SceneLayout {
-  readonly users: Box
+  readonly size: Size
+  readonly users: Rect
   /** It is `users` itself if the Service is not drawn. */
-  readonly entrance: Box
-  readonly gauges: Box | undefined
+  readonly entrance: Rect
+  readonly gauges: Rect | undefined
+  readonly captions: Captions
   readonly columns: readonly Column[]
   readonly seats: readonly Seat[]
   /** Set if there are so many Pods that each is only a shape. */
   readonly isTiled: boolean
-}
-
-export interface Size {
-  readonly width: number
-  readonly height: number
 }
 
 const wideMin = 560
@@ -75,6 +74,12 @@ const heights = {
 const cardWidths = { min: 50, max: 168, tank: 300 }
 const usersWidth = 140
 const tile = 34
+const blockPadding = 2
+const captionHeight = 14
+/** In a narrower gap, the reason for a loss stands under the users instead. */
+const lossWidthMin = 100
+/** Under the count of etcd's members are the leader's lines, and then the members. */
+export const memberHeights = { quorum: 80, lines: { min: 16, max: 56 }, card: 46 }
 /** A node's frame is this far from its cards. */
 export const inset = 5
 
@@ -185,7 +190,8 @@ export function naturalSize(scenes: readonly Scene[], plan: ScenePlan): Size {
 
 /** The height below which the parts of a scene would overlap. A scene with less room is reduced. */
 export function leastHeight({ nodes }: Scene, { subject, bins, hasRequests, level }: ScenePlan): number {
-  if (bins || subject === "members" || subject === "values") return 1
+  if (bins || subject === "values") return 1
+  if (subject === "members") return memberHeights.quorum + memberHeights.lines.min + memberHeights.card
   const zones = nodes.some(({ zone }) => zone) ? zoneHeading + inset : 0
   const frames = subject === "nodes" ? heights.nodeFooter + inset + zones : 0
   return (
@@ -210,9 +216,9 @@ export function layoutScene(scene: Scene, plan: ScenePlan, { width, height }: Si
 
   const areGaugesBeside = plan.hasRequests && isWide
   const hasZones = hasFrames && scene.nodes.some(({ zone }) => zone)
-  const below = heights.note + (hasFrames ? heights.nodeFooter : 0) + (hasZones ? inset : 0)
+  const below = heights.note + (hasFrames ? heights.nodeFooter : 0) + (hasZones ? zoneHeading : 0)
   const pathMin = plan.hasRequests ? heights.path.min : 0
-  const overCards = (plan.hasRequests ? heights.top : 0) + (hasZones ? zoneHeading : 0) + padding
+  const overCards = (plan.hasRequests ? heights.top : 0) + (hasZones ? inset : 0) + padding
   // A gauge only repeats one of the rows, so it gives way where the scene is low.
   const gaugesPitch = heights.gauges + (plan.hasRequests ? 6 : 14)
   const hasRoomForGauges = height - overCards - below - pathMin - heights.card >= gaugesPitch
@@ -237,17 +243,22 @@ export function layoutScene(scene: Scene, plan: ScenePlan, { width, height }: Si
     const box = { x: left, y: cardsTop - padding, width: widthOf(group), height: columnHeight }
     left += box.width + gap
     const inner = { x: box.x + padding, y: cardsTop, width: box.width - 2 * padding, height: cardHeight + heights.note }
-    const boxOf = (slot: number): Box =>
+    const boxOf = (slot: number): Rect =>
       isTiled
         ? tileIn(inner, slot, group.slots.length)
         : { x: inner.x + slot * pitch, y: cardsTop, width: pitch - gap, height: cardHeight }
-    return {
-      ...group,
-      box,
-      seats: group.slots.flatMap((stays, slot) =>
-        stays.map((stay, i) => ({ ...stay, takenAt: stays[i + 1]?.from ?? Infinity, box: boxOf(slot) })),
-      ),
-    }
+    const bounds = isTiled ? boundsOf(group.slots.map((_, slot) => boxOf(slot))) : undefined
+    const block = bounds && widened(bounds, blockPadding)
+    const seats = group.slots.flatMap((stays, slot) => {
+      const card = boxOf(slot)
+      return stays.map((stay, i) => ({
+        ...stay,
+        takenAt: stays[i + 1]?.from ?? Infinity,
+        box: card,
+        end: block ?? card,
+      }))
+    })
+    return { ...group, box, seats }
   })
 
   const row = { y: top + gaugesHeight, height: heights.top }
@@ -257,9 +268,15 @@ export function layoutScene(scene: Scene, plan: ScenePlan, { width, height }: Si
   const entranceLeft = isCentred ? (width - entranceWidth) / 2 : width - entranceWidth - 8
   const entrance = { ...row, x: entranceLeft, width: entranceWidth }
   const gaugesLeft = areGaugesBeside ? entranceLeft + entranceWidth + 24 : 0
+  const users = hasEntrance ? { ...row, x: isWide ? Math.max(0, entranceLeft - 340) : 0, width: usersWidth } : entrance
+  const captions = captionPlaces(users, entrance, isWide)
+  const { perDot = 1, outcomes = [] } = scene.traffic ?? {}
+  const losesEarly = outcomes.some(({ outcome, pod }) => pod === undefined && isLoss(outcome))
   return {
-    users: hasEntrance ? { ...row, x: isWide ? Math.max(0, entranceLeft - 340) : 0, width: usersWidth } : entrance,
+    size: { width, height },
+    users,
     entrance,
+    captions: { perDot: perDot > 1 ? captions.perDot : undefined, loss: losesEarly ? captions.loss : undefined },
     gauges:
       areGaugesBeside || gaugesHeight > 0
         ? { x: gaugesLeft, y: top, width: width - gaugesLeft, height: areGaugesBeside ? heights.top : heights.gauges }
@@ -270,14 +287,29 @@ export function layoutScene(scene: Scene, plan: ScenePlan, { width, height }: Si
   }
 }
 
-function tileIn(area: Box, index: number, count: number): Box {
+/** The lines leave from the bottom of the entrance, so no text stands under it. */
+function captionPlaces(users: Rect, entrance: Rect, isWide: boolean): Captions {
+  const right = users.x + users.width
+  if (users === entrance) {
+    const width = Math.min(usersWidth, users.x - 4)
+    const left = { ...users, x: users.x - 4 - width, width }
+    if (!isWide) return { perDot: left, loss: { ...left, x: right + 4 } }
+    const height = users.height / 2
+    return { perDot: { ...left, y: users.y + height, height }, loss: { ...left, height } }
+  }
+  const under = { ...users, y: users.y + users.height + 1, height: captionHeight }
+  const gap = { x: right, y: users.y, width: entrance.x - right, height: captionHeight }
+  return { perDot: under, loss: gap.width >= lossWidthMin ? gap : under }
+}
+
+function tileIn(area: Rect, index: number, count: number): Rect {
   const size = Math.min(tile, Math.floor(0.85 * Math.sqrt((area.width * area.height) / count)))
   const perRow = Math.max(1, Math.min(count, Math.floor(area.width / size)))
   const x = area.x + (area.width - perRow * size) / 2 + (index % perRow) * size
   return { x, y: area.y + Math.floor(index / perRow) * size, width: size - 2, height: size - 2 }
 }
 
-export const boxStyle = ({ x, y, width, height }: Box): Readonly<Record<string, number>> => ({
+export const boxStyle = ({ x, y, width, height }: Rect): Readonly<Record<string, number>> => ({
   left: x,
   top: y,
   width,

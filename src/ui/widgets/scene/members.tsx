@@ -1,8 +1,12 @@
 import type { ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { spanAt, type SceneMember } from "../../../worker/protocol/scene.ts"
+import { centre, type Rect, type Size } from "../rect.ts"
 import { StatusShape } from "../shape.tsx"
-import { boxStyle, type Box, type Size } from "./layout.ts"
+import { routesOf } from "../wires/router.ts"
+import { pathOf } from "../wires/shape.ts"
+import type { Connection } from "../wires/terrain.ts"
+import { boxStyle, memberHeights as heights } from "./layout.ts"
 
 interface Props {
   readonly members: readonly SceneMember[]
@@ -11,7 +15,6 @@ interface Props {
 }
 
 const looks = { leader: "ready", follower: "ready", electing: "notReady", down: "failed" } as const
-const heights = { quorum: 80, arcs: 56, card: 46 }
 
 /** The members of etcd, with a line from the leader to each follower, under the count that decides whether there is one. */
 export function Members({ members, size: { width, height }, at }: Props): ReactNode {
@@ -23,27 +26,35 @@ export function Members({ members, size: { width, height }, at }: Props): ReactN
   const quorum = Math.floor(present.length / 2) + 1
   const gap = width < 500 ? 4 : 14
   const pitch = Math.min(150, (width + gap) / present.length)
-  const top = Math.max(0, (height - heights.quorum - heights.arcs - heights.card) / 2)
-  const y = Math.min(height - heights.card, top + heights.quorum + heights.arcs)
-  const boxOf = (i: number): Box => ({
+  const lines = Math.min(heights.lines.max, height - heights.quorum - heights.card)
+  const top = Math.max(0, (height - heights.quorum - lines - heights.card) / 2)
+  const y = top + heights.quorum + lines
+  const boxOf = (i: number): Rect => ({
     x: (width + gap - pitch * present.length) / 2 + i * pitch,
     y,
     width: pitch - gap,
     height: heights.card,
   })
-  const centreOf = (i: number): number => boxOf(i).x + boxOf(i).width / 2
   const leader = present.findIndex(({ role }) => role === "leader")
-  const arcs = present.map(({ role }, i) => {
-    const rise = y - Math.min(heights.arcs, 24 + 12 * Math.abs(i - leader))
-    return leader >= 0 && role === "follower"
-      ? `M${centreOf(leader)} ${y}C${centreOf(leader)} ${rise} ${centreOf(i)} ${rise} ${centreOf(i)} ${y}`
-      : ""
+  const connections = present.flatMap(({ name, role }, i): readonly Connection[] => {
+    if (leader < 0 || role !== "follower") return []
+    const [start, end] = [boxOf(leader), boxOf(i)]
+    const [from, to, over] = [centre(start).x, centre(end).x, y - lines / 2]
+    const points = [
+      { x: from, y },
+      { x: from, y: over },
+      { x: to, y: over },
+      { x: to, y },
+    ]
+    return [{ from: "leader", to: name, start, end, lane: { points } }]
   })
+  const obstacles = [{ x: 0, y: top, width, height: heights.quorum }, ...present.map((_, i) => boxOf(i))]
+  const wires = routesOf(connections, { width, height, obstacles, frames: [] })
   const verdict = leader >= 0 ? "hasLeader" : running >= quorum ? "electing" : "noQuorum"
   return (
     <>
       <svg className="absolute inset-0 size-full fill-none stroke-accent" strokeWidth={1.5}>
-        <path d={arcs.join("")} />
+        <path d={wires.map(pathOf).join("")} />
       </svg>
       <div
         className={`diagram-card absolute left-1/2 grid w-72 max-w-full -translate-x-1/2 gap-1 ${verdict === "noQuorum" ? "diagram-problem" : ""}`}

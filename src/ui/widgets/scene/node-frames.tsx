@@ -7,7 +7,7 @@ import { StatusShape } from "../shape.tsx"
 import { boxStyle, inset, zoneHeading, type Column } from "./layout.ts"
 import { noteText } from "./scene-text.ts"
 
-/** The machines, in their zones, and the place of the Pods that have none. */
+/** The machines, in their zones, and the place of the Pods that have none. Names are at the bottom, where no line passes. */
 export function NodeFrames({ columns, at }: { readonly columns: readonly Column[]; readonly at: number }): ReactNode {
   const zones = [...groupBy(columns, ({ node }) => node?.zone ?? "")].filter(([zone]) => zone !== "")
   return (
@@ -18,14 +18,14 @@ export function NodeFrames({ columns, at }: { readonly columns: readonly Column[
         const right = Math.max(...own.map((column) => column.box.x + column.box.width))
         const frame = {
           x: box.x - 1,
-          y: box.y - zoneHeading,
+          y: box.y - inset,
           width: right - box.x + 2,
           height: box.height + zoneHeading + inset,
         }
         return (
           <div
             key={zone}
-            className="absolute truncate rounded-[11px] border border-dashed border-line-strong px-2 text-tiny leading-4 font-semibold text-muted"
+            className="absolute content-end truncate rounded-[11px] border border-dashed border-line-strong px-2 text-tiny leading-4 font-semibold text-muted"
             style={boxStyle(frame)}
             data-testid="scene-zone"
           >

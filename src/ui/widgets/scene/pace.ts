@@ -8,7 +8,8 @@ export interface Pace {
 }
 
 export const playSeconds = 14
-const cells = 60
+/** The pace is even within each of this many equal parts of the axis. */
+export const cells = 60
 /** A cell's share of the playing time. */
 const weights = { quiet: 1, change: 2, moment: 4 }
 /** The share of the axis, on each side of the moment, that is played slowly. */

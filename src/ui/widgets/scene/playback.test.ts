@@ -53,9 +53,24 @@ describe("the playhead", () => {
     playback.setVisibleShare(0)
     expect(vi.getTimerCount()).toBe(0)
     playback.setVisibleShare(1)
-    vi.advanceTimersByTime(100)
+    vi.advanceTimersByTime(150)
     expect(state().at).toBeGreaterThan(at)
     expect(state().at).toBeLessThan(at + 2)
+  })
+
+  test("moves in a few steps a second, on one clock that only runs while it does", () => {
+    const { playback, state } = open()
+    vi.advanceTimersByTime(1_000)
+    const { clock } = state()
+    const onChange = vi.fn()
+    playback.store.subscribe(onChange)
+    playback.setVisibleShare(0.5)
+    vi.advanceTimersByTime(2_050)
+    expect(onChange.mock.calls.length).toBeLessThanOrEqual(20)
+    expect(state().clock).toBe(clock)
+    const watched = (performance.now() - (clock?.origin ?? 0)) / 1_000
+    playback.pause()
+    expect(state()).toEqual({ mode: "paused", at: pace.timeAt(watched) })
   })
 
   test("starts by itself only if most of it is in view, but plays on request if any is", () => {

@@ -2,11 +2,20 @@ import { createStore, type StoreApi } from "zustand"
 import type { Interval } from "../../../worker/protocol/history.ts"
 import { playSeconds, type Pace } from "./pace.ts"
 
+/** Relates a playing film to the wall clock. Animations that follow it stay in step with each other. */
+export interface Clock {
+  /** The `performance.now()` at which the film was at its start. */
+  readonly origin: number
+  readonly pace: Pace
+}
+
 export interface PlaybackState {
   /** Undefined while the figure rests on its moment. */
   readonly at: number | undefined
   /** Only the reader can pause. A figure that is "about to play" is still, until it is in view and its delay is over. */
   readonly mode: "aboutToPlay" | "playing" | "resting" | "paused"
+  /** Set while the playhead moves. `at` then follows it in steps, and what must move smoothly is animated by this. */
+  readonly clock?: Clock | undefined
 }
 
 export interface Film {
@@ -21,8 +30,10 @@ export const autoplayShare = 0.6
 const replayDelayMillis = 1_000
 /** The end stays in view for a while, because its counters are the figure's result. */
 const endSeconds = 1.5
-/** A frame after a stall must not skip what the reader has not seen. */
-const frameSecondsMax = 0.1
+/** How often the cards and counters of a playing figure are brought up to date. */
+const stepMillis = 100
+/** After a longer gap, as in a hidden tab, the film continues where it was. */
+const stallMillis = 1_000
 
 const prefersStill = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches
 
@@ -48,8 +59,9 @@ export class Playback {
   }
 
   setVisibleShare(share: number): void {
+    const playsOn = share > 0 && this.store.getState().clock !== undefined
     this.#visibleShare = share
-    this.#resume()
+    if (!playsOn) this.#resume()
   }
 
   replay(): void {
@@ -66,7 +78,9 @@ export class Playback {
   }
 
   pause(): void {
-    this.#set({ mode: "paused" })
+    const { clock, at } = this.store.getState()
+    const exact = clock?.pace.timeAt((performance.now() - clock.origin) / 1_000)
+    this.#set({ mode: "paused", at: exact === undefined ? at : Math.min(exact, this.#film?.axis.until ?? exact) })
   }
 
   seek(at: number): void {
@@ -85,7 +99,8 @@ export class Playback {
   #resume(): void {
     this.#cancel?.()
     this.#cancel = undefined
-    const { mode, at } = this.store.getState()
+    const { mode, at, clock } = this.store.getState()
+    if (clock) this.store.setState({ clock: undefined })
     if (this.#visibleShare === 0 || !this.#film) return
     if (mode === "playing") this.#animate(this.#film, at ?? this.#film.axis.from)
     if (mode !== "aboutToPlay" || this.#visibleShare < autoplayShare) return
@@ -95,16 +110,25 @@ export class Playback {
 
   /** A change of pace takes effect with the next play, so that the playhead never jumps. */
   #animate({ axis, pace }: Film, from: number): void {
+    let clock: Clock | undefined
     let watched = pace.watchedAt(from)
-    let last: number | undefined
-    const draw = (now: number): void => {
-      watched += Math.min(frameSecondsMax, (now - (last ?? now)) / 1_000)
-      last = now
+    let steppedAt = -Infinity
+    let timer: ReturnType<typeof setTimeout> | undefined
+    const step = (): void => {
+      const now = performance.now()
+      if (!clock || now - steppedAt > stallMillis) clock = { origin: now - watched * 1_000, pace }
+      steppedAt = now
+      watched = (now - clock.origin) / 1_000
       if (watched > playSeconds + endSeconds) return this.rest()
-      this.store.setState({ at: Math.min(axis.until, pace.timeAt(watched)) })
-      frame = requestAnimationFrame(draw)
+      const at = Math.min(axis.until, pace.timeAt(watched))
+      this.store.setState({ at, clock: watched < playSeconds ? clock : undefined })
+      // A hidden tab gets no animation frame, so the film waits for its reader.
+      timer = setTimeout(() => (frame = requestAnimationFrame(step)), stepMillis)
     }
-    let frame = requestAnimationFrame(draw)
-    this.#cancel = () => cancelAnimationFrame(frame)
+    let frame = requestAnimationFrame(step)
+    this.#cancel = () => {
+      clearTimeout(timer)
+      cancelAnimationFrame(frame)
+    }
   }
 }

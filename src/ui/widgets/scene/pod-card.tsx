@@ -9,15 +9,16 @@ import {
   type ScenePlan,
   type ScenePod,
 } from "../../../worker/protocol/scene.ts"
+import type { Rect } from "../rect.ts"
 import { labelWidth } from "../run-chart/labels.ts"
 import { StatusShape } from "../shape.tsx"
-import { boxStyle, type Box } from "./layout.ts"
+import { boxStyle } from "./layout.ts"
 import { levelText, noteText, wholeSeconds } from "./scene-text.ts"
 
 export interface PodProps {
   readonly pod: ScenePod
   readonly span: PodSpan
-  readonly box: Box
+  readonly box: Rect
   readonly colour: string
   readonly at: number
 }
@@ -44,8 +45,16 @@ const shapeOf = ({ look }: PodSpan, size: number): ReactNode => (
   <StatusShape status={look === "gone" ? "terminating" : look} size={size} />
 )
 
-export const PodTile = (props: PodProps): ReactNode => (
-  <div className="scene-tile" style={podStyle(props)} data-testid="scene-pod" data-state={props.span.state}>
+/** A tile has no line of its own, so it shows itself whether it gets no requests, and whether it loses them. */
+export const PodTile = (props: PodProps & { readonly isUnrouted: boolean; readonly isLosing: boolean }): ReactNode => (
+  <div
+    className="scene-tile"
+    style={podStyle(props)}
+    data-testid="scene-pod"
+    data-state={props.span.state}
+    data-unrouted={props.isUnrouted || undefined}
+    data-losing={props.isLosing || undefined}
+  >
     {shapeOf(props.span, props.box.width * 0.7)}
   </div>
 )

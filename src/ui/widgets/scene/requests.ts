@@ -1,94 +1,141 @@
-// Where each request is drawn at one time. It meets the Service at the time at which it was really sent, so the rules
+// Where each request is drawn, and when. It meets the Service at the time at which it was really sent, so the rules
 // that it meets are true. Its travel before and after is only drawn, at a speed that a reader can follow.
 import { isLoss, type Dot } from "../../../worker/protocol/scene.ts"
-import type { Box, Point, SceneLayout } from "./layout.ts"
+import type { Point, Rect } from "../rect.ts"
+import { distancesAlong, pointsAlong } from "../wires/shape.ts"
+import type { SceneLayout } from "./layout.ts"
 import type { Pace } from "./pace.ts"
+import type { SceneWires } from "./wires.ts"
 
-export interface DrawnDot extends Point {
+export interface Place extends Point {
+  readonly opacity: number
+}
+
+/** A part of a request's way on which it has one look. Its times are seconds of watching. */
+export interface Leg {
+  /** The request's index. Its legs follow each other. */
   readonly id: number
   readonly shape: "dot" | "ring" | "cross" | "retry"
-  readonly opacity: number
-  /** The Pod whose colour it has. */
+  /** The Pod that it goes to, or waits for. */
   readonly pod?: number | undefined
+  readonly colour?: string | undefined
+  readonly from: number
+  /** Infinity if it waits beyond the end of the run. */
+  readonly until: number
+  /** It moves straight from each to the next, and reaches it after that `share` of its time. */
+  readonly places: readonly (Place & { readonly share: number })[]
 }
 
 /** In seconds of watching. */
 const spans = { toEntrance: 0.7, toPod: 0.45, sink: 0.15, bounce: 0.9, ringMin: 0.12, lossLabel: 1.2 }
 
 const unansweredSeconds = 0.4
+/** A request stops this far in front of a card. */
+const cardDistance = 6
+const bounceShares = [0, 0.15, 0.3, 0.45, 0.6, 0.8, 1]
 
-const between = (a: Point, b: Point, share: number): Point => ({
-  x: a.x + (b.x - a.x) * share,
-  y: a.y + (b.y - a.y) * share,
-})
+function along(points: readonly Point[]): Leg["places"] {
+  const distances = distancesAlong(points)
+  return points.map((point, i) => ({ ...point, opacity: 1, share: (distances[i] ?? 0) / (distances.at(-1) || 1) }))
+}
 
-const ends = (entrance: Box, pod: Box): readonly [Point, Point] => [
-  { x: entrance.x + entrance.width / 2, y: entrance.y + entrance.height },
-  { x: pod.x + pod.width / 2, y: pod.y },
+const standing = (point: Point, lastOpacity = 1): Leg["places"] => [
+  { ...point, opacity: 1, share: 0 },
+  { ...point, opacity: lastOpacity, share: 1 },
 ]
 
-/** A curve that leaves the Service and enters the Pod vertically, like the diagram's. */
-export function pathToPod(entrance: Box, pod: Box): string {
-  const [a, b] = ends(entrance, pod)
-  const middle = (a.y + b.y) / 2
-  return `M${a.x} ${a.y}C${a.x} ${middle} ${b.x} ${middle} ${b.x} ${b.y}`
-}
-
-function alongPath(entrance: Box, pod: Box, share: number): Point {
-  const [a, b] = ends(entrance, pod)
-  const rest = 1 - share
-  const down = 1.5 * rest * share + share ** 3
-  return { x: a.x + (b.x - a.x) * share * share * (3 - 2 * share), y: a.y + (b.y - a.y) * down }
-}
-
-/** A number from -1 to 1 that spreads the crosses, and is the same in every frame. */
-const scatterOf = (id: number): number => ((id * 7) % 11) / 5 - 1
-
-export function dotsAt(dots: readonly Dot[], layout: SceneLayout, pace: Pace, at: number): readonly DrawnDot[] {
-  const { users, entrance, seats } = layout
-  const now = pace.watchedAt(at)
-  const hasEntrance = users !== entrance
-  const start = { x: users.x + users.width, y: users.y + users.height / 2 }
-  const arrival = hasEntrance
-    ? { x: entrance.x - 6, y: start.y }
-    : { x: users.x + users.width / 2, y: users.y + users.height + 28 }
-  const queues = new Map<number | undefined, number>()
-  return dots.flatMap(({ sentAt, endedAt, outcome, pod }, id): DrawnDot[] => {
-    const age = now - pace.watchedAt(sentAt)
-    if (age < (hasEntrance ? -spans.toEntrance : 0)) return []
-    if (age < 0) return [{ id, shape: "dot", opacity: 1, ...between(start, arrival, 1 + age / spans.toEntrance) }]
-    const box = seats.findLast((seat) => seat.pod === pod)?.box
-    const travel = box ? spans.toPod : 0
-    if (box && age < travel) return [{ id, shape: "dot", opacity: 1, pod, ...alongPath(entrance, box, age / travel) }]
-    const wait = outcome === "waiting" ? Infinity : Math.max(travel, pace.watchedAt(endedAt) - pace.watchedAt(sentAt))
-    const end = box ? { x: box.x + box.width / 2, y: box.y - 6 } : arrival
-    if (age < wait) {
-      const place = queues.get(pod) ?? 0
-      queues.set(pod, place + 1)
-      const isBrief = wait - travel < spans.ringMin
-      return [{ id, shape: isBrief ? "dot" : "ring", opacity: 1, pod, ...inQueue(end, box, place) }]
-    }
-    const since = age - wait
-    if (outcome === "served")
-      return since < spans.sink ? [{ id, shape: "dot", opacity: 1 - since / spans.sink, pod, ...end }] : []
-    const share = since / spans.bounce
-    if (share >= 1) return []
-    // It is thrown back the way it came, and falls.
-    const thrown =
-      box || !hasEntrance
-        ? { x: end.x + scatterOf(id) * 34 * share, y: end.y - (box ? 62 : 20) * share + 44 * share * share }
-        : { x: end.x - (70 + scatterOf(id) * 30) * share, y: end.y + 24 * share + 30 * share * share }
-    return [{ id, shape: isLoss(outcome) ? "cross" : "retry", opacity: Math.min(1, 2.5 * (1 - share)), ...thrown }]
-  })
+/** It is thrown back the way it came, and falls. The request's index spreads the crosses. */
+function bouncing({ x, y }: Point, id: number, off: "pod" | "users" | "entrance"): Leg["places"] {
+  const scatter = ((id * 7) % 11) / 5 - 1
+  return bounceShares.map((share) => ({
+    share,
+    opacity: Math.min(1, 2.5 * (1 - share)),
+    ...(off === "entrance"
+      ? { x: x - (70 + scatter * 30) * share, y: y + 24 * share + 30 * share * share }
+      : { x: x + scatter * 34 * share, y: y - (off === "pod" ? 62 : 20) * share + 44 * share * share }),
+  }))
 }
 
 /** Waiting requests stand side by side over their Pod, and in further rows if there are many. */
-function inQueue(end: Point, box: Box | undefined, place: number): Point {
+function inQueue(end: Point, box: Rect | undefined, place: number): Point {
   const pitch = 10
   const perRow = Math.max(1, Math.floor((box?.width ?? 80) / pitch) - 1)
   const [row, column] = [Math.min(3, Math.floor(place / perRow)), place % perRow]
   const offset = box ? (column % 2 === 0 ? 1 : -1) * Math.ceil(column / 2) : -column
   return { x: end.x + offset * pitch, y: end.y - row * pitch }
+}
+
+interface Setting {
+  readonly layout: SceneLayout
+  readonly wires: SceneWires
+  readonly pace: Pace
+  readonly colourAt: (pod: number, at: number) => string
+}
+
+/** The legs of all requests of a run. `dots` are in the order in which they were sent. */
+export function legsOf(dots: readonly Dot[], { layout: { users }, wires, pace, colourAt }: Setting): readonly Leg[] {
+  const [start, tip] = [wires.toEntrance?.points[0], wires.toEntrance?.points.at(-1)]
+  const arrival = tip
+    ? { x: tip.x - cardDistance, y: tip.y }
+    : { x: users.x + users.width / 2, y: users.y + users.height + 28 }
+  const approach = start && along([start, arrival])
+  const ways = new Map(
+    [...wires.toPods].map(([pod, wire]) => [pod, { box: wire.end, places: along(pointsAlong(wire)) }]),
+  )
+  /** For each queue, the time until which each of its places is taken. */
+  const queues = new Map<Rect | undefined, number[]>()
+  const takePlace = (box: Rect | undefined, from: number, until: number): number => {
+    const taken = queues.get(box) ?? []
+    const free = taken.findIndex((time) => time <= from)
+    const place = free < 0 ? taken.length : free
+    taken[place] = until
+    queues.set(box, taken)
+    return place
+  }
+  return dots.flatMap(({ sentAt, endedAt, outcome, pod }, id) => {
+    const way = pod === undefined ? undefined : ways.get(pod)
+    const last = way?.places.at(-1)
+    const end = last ? { x: last.x, y: last.y - cardDistance } : arrival
+    const sent = pace.watchedAt(sentAt)
+    const arrived = sent + (way ? spans.toPod : 0)
+    const ended = outcome === "waiting" ? Infinity : Math.max(arrived, pace.watchedAt(endedAt))
+    const ofPod = { id, pod, colour: pod === undefined ? undefined : colourAt(pod, sentAt) }
+    const legs: Leg[] = []
+    if (approach) legs.push({ id, shape: "dot", from: sent - spans.toEntrance, until: sent, places: approach })
+    if (way) legs.push({ ...ofPod, shape: "dot", from: sent, until: arrived, places: way.places })
+    if (ended > arrived) {
+      const places = standing(inQueue(end, way?.box, takePlace(way?.box, arrived, ended)))
+      legs.push({
+        ...ofPod,
+        shape: ended - arrived < spans.ringMin ? "dot" : "ring",
+        from: arrived,
+        until: ended,
+        places,
+      })
+    }
+    if (outcome === "served")
+      legs.push({ ...ofPod, shape: "dot", from: ended, until: ended + spans.sink, places: standing(end, 0) })
+    else if (outcome !== "waiting") {
+      const places = bouncing(end, id, way ? "pod" : approach ? "entrance" : "users")
+      legs.push({ id, shape: isLoss(outcome) ? "cross" : "retry", from: ended, until: ended + spans.bounce, places })
+    }
+    return legs
+  })
+}
+
+export const legsAt = (legs: readonly Leg[], watched: number): readonly Leg[] =>
+  legs.filter(({ from, until }) => from <= watched && watched < until)
+
+export function placeOn({ from, until, places }: Leg, watched: number): Place {
+  const share = (watched - from) / (until - from)
+  const index = Math.max(
+    0,
+    places.findLastIndex((place) => place.share <= share),
+  )
+  const [a = { x: 0, y: 0, opacity: 0, share }, b = a] = places.slice(index, index + 2)
+  const between = (key: keyof Place): number =>
+    a[key] + ((b[key] - a[key]) * (share - a.share)) / (b.share - a.share || 1)
+  return { x: between("x"), y: between("y"), opacity: between("opacity") }
 }
 
 /** How the latest lost request failed at each place: a Pod's index, or undefined for the Service. */

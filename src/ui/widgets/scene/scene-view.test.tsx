@@ -6,18 +6,19 @@ import { describe, expect, test, vi } from "vitest"
 import { piecesOf, setElementSize, setUpComponents, textsAt } from "../../../dev/page-testing/components.ts"
 import { podSpan, runWith, sceneAxis, sceneNode, scenePod, sceneWith } from "../../../dev/testing/stored-scene.ts"
 import type { FigureRow } from "../../../worker/protocol/figure.ts"
-import type { Dot, Note, Scene, SceneMember, ScenePlan, ScenePod } from "../../../worker/protocol/scene.ts"
+import type { Note, Scene, SceneMember, ScenePlan, ScenePod } from "../../../worker/protocol/scene.ts"
+import type { Rect } from "../rect.ts"
 import { gutter } from "../run-chart/run-chart.tsx"
+import { versionColour } from "../version-colour.ts"
 import { Bins } from "./bins.tsx"
 import { filmOf } from "./film.ts"
 import { GaugeCard } from "./gauges.tsx"
-import { layoutScene, leastHeight, naturalSize, ownersIn, slotsOf, spanIn, staysOf, type Box } from "./layout.ts"
+import { layoutScene, leastHeight, naturalSize, ownersIn, slotsOf, spanIn, staysOf } from "./layout.ts"
 import { Members } from "./members.tsx"
 import { NodeFrames } from "./node-frames.tsx"
 import { paceOf, type Pace } from "./pace.ts"
 import { Playback } from "./playback.ts"
 import { PodCard } from "./pod-card.tsx"
-import { dotsAt, pathToPod, recentLosses } from "./requests.ts"
 import { noteText } from "./scene-text.ts"
 import { SceneView } from "./scene-view.tsx"
 import { Scrubber } from "./scrubber.tsx"
@@ -32,7 +33,7 @@ const size = { width: 700, height: 260 }
 /** One second of the run is watched for one second. */
 const pace: Pace = { watchedAt: (at) => at, timeAt: (watched) => watched }
 const film = { axis: sceneAxis, pace, moment: 30 }
-const box = (x: number, y: number, width: number, height: number): Box => ({ x, y, width, height })
+const box = (x: number, y: number, width: number, height: number): Rect => ({ x, y, width, height })
 const podOn = (node: string, more: Partial<ScenePod> = {}) => scenePod([podSpan(0, 60, "Ready", { node })], more)
 
 const drawn = (element: ReactNode) => piecesOf(render(element).container)
@@ -73,8 +74,8 @@ describe("the layout", () => {
     const scene = sceneWith({ nodes, pods: [podOn("c"), scenePod([podSpan(0, 60, "Pending")])] })
     const { columns, seats } = layoutScene(scene, onNodes, { width: 750, height: 144 })
     expect(columns.map(({ node }) => node?.name)).toEqual(["a", "c", "b", undefined])
-    expect(columns.map((column) => column.box)).toEqual([4, 192, 380, 568].map((x) => box(x, 18, 178, 121)))
-    expect(seats.map((seat) => seat.box)).toEqual([box(197, 23, 168, 42), box(573, 23, 168, 42)])
+    expect(columns.map((column) => column.box)).toEqual([4, 192, 380, 568].map((x) => box(x, 5, 178, 121)))
+    expect(seats.map((seat) => seat.box)).toEqual([box(197, 10, 168, 42), box(573, 10, 168, 42)])
   })
 
   test("makes room for a tank", () => {
@@ -142,50 +143,6 @@ describe("the layout", () => {
   ])("with %j, is comfortable at %d × %d, and needs a height of %d", (more, width, height, least) => {
     expect(naturalSize([zoned], { ...plan, ...more })).toEqual({ width, height })
     expect(leastHeight(zoned, { ...plan, ...more })).toBe(least)
-  })
-})
-
-describe("requests", () => {
-  const layout = layoutScene(sceneWith({ pods: [scenePod()] }), plan, size)
-  const dot = (more: Partial<Dot> = {}): Dot => ({
-    sentAt: 0,
-    endedAt: 0,
-    outcome: "served",
-    count: 1,
-    pod: 0,
-    ...more,
-  })
-
-  test("travel from the users to the Service, and from there to their Pod", () => {
-    const placeAt = (at: number) => dotsAt([dot()], layout, pace, at).map(({ x, y }) => [x, y])
-    expect([-0.71, -0.7, -0.35, 0, 0.225].map(placeAt)).toEqual([
-      [],
-      [[140, 36]],
-      [[209, 36]],
-      [[350, 56]],
-      [[350, 111]],
-    ])
-    expect(pathToPod(box(0, 0, 100, 20), box(200, 60, 40, 10))).toBe("M50 20C50 40 220 40 220 60")
-  })
-
-  test("wait side by side", () => {
-    const waiting = [0, 1, 2].map(() => dot({ outcome: "waiting" }))
-    expect(dotsAt(waiting, layout, pace, 50)).toMatchObject([350, 340, 360].map((x) => ({ shape: "ring", x, y: 160 })))
-  })
-
-  test("bounce off for a moment if they fail, and look different if they are retried", () => {
-    const shapesAt = (at: number) =>
-      dotsAt([dot({ outcome: "reset" }), dot({ outcome: "retried" })], layout, pace, at).map(({ shape }) => shape)
-    expect([1.3, 1.4].map(shapesAt)).toEqual([["cross", "retry"], []])
-  })
-
-  test.each([
-    ["reset", [false, false, true, true, false]],
-    ["timeout", [false, true, true, true, false]],
-    ["retried", [false, false, false, false, false]],
-  ] as const)("that end in '%s' are named as lost at %j", (outcome, named) => {
-    const isNamedAt = (at: number) => recentLosses([dot({ outcome, endedAt: 2 })], pace, at).get(0) === outcome
-    expect([0.3, 0.4, 2, 3.1, 3.3].map(isNamedAt)).toEqual(named)
   })
 })
 
@@ -322,7 +279,7 @@ describe("etcd's members", () => {
     show("leader follower down")
     expect(piecesAt("scene-member")).toEqual(["m0 | Leader", "m1 | Follower", "m2 | Down"])
     expect(boxesAt("[data-role]")).toEqual([50, 200, 350].map((x) => [x, 136, 136, 46]))
-    expect(all("path")[0]?.getAttribute("d")).toBe("M118 136C118 100 268 100 268 136")
+    expect(all("path")[0]?.getAttribute("d")).toMatch(/^M118 136C.* 108.* 268 136$/)
   })
 })
 
@@ -350,7 +307,7 @@ describe("a node's frame", () => {
     const nodes = [sceneNode("a", { zone: "x" }), sceneNode("b", { zone: "x" }), undefined]
     const columns = nodes.map((node, i) => ({ node, box: box(10 + 100 * i, 20, 90, 80) }))
     expect(drawn(<NodeFrames columns={columns} at={0} />)).toBe("x | a | Ready | b | Ready | No node")
-    expect(boxesAt("[data-testid=scene-zone]")).toEqual([[9, 2, 192, 103]])
+    expect(boxesAt("[data-testid=scene-zone]")).toEqual([[9, 15, 192, 103]])
   })
 })
 
@@ -431,11 +388,11 @@ describe("a whole scene", () => {
     )
     expect(all("[data-testid=scene-pod]").map(({ style }) => style.getPropertyValue("--identity"))).toEqual([
       "var(--identity-0)",
-      "var(--identity-2)",
+      "var(--identity-1)",
     ])
     expect(all("[data-request]").map(({ dataset }) => dataset["request"])).toEqual(["cross"])
-    expect(all("path")[0]?.getAttribute("d")).toBe(
-      "M140 36H284M350 56C350 111 261 111 261 166M350 56C350 111 439 111 439 166",
+    expect(all("path")[0]?.getAttribute("d")).toMatch(
+      /^M140 36C[^M]* 284 36M350 56C[^M]* 261 166M350 56C[^M]* 439 166$/,
     )
   })
 
@@ -455,11 +412,27 @@ describe("a whole scene", () => {
     expect([piecesAt("scene-entrance"), all(".diagram-problem")]).toEqual([["Ingress | web"], []])
   })
 
-  test("on a phone has the reason for a loss under the Service", () => {
+  test("on a phone has the reason for a loss under the users, where no line is", () => {
     const playback = show({}, 340)
     act(() => playback.seek(40))
-    const [[x = 0, y = 0, width = 0, height = 0] = []] = boxesAt("[data-testid=scene-entrance]")
-    expect(boxesAt("[data-testid=scene-loss]")[0]?.slice(0, 3)).toEqual([x - 14, y + height + 2, width + 22])
+    expect([boxesAt(".scene-caption"), textsAt(".scene-caption")]).toEqual([[[0, 57, 140, 14]], ["Connection refused"]])
+  })
+
+  test("colours the first version of every workload blue, and its next green", () => {
+    const podOf = (workload: string, version: string, from: number) =>
+      scenePod([podSpan(from, 60, "Ready", { version })], { workload })
+    const pods = [podOf("web", "2", 10), podOf("web", "1", 0), podOf("api", "7", 0), podOf("api", "8", 20)]
+    show({ scene: sceneWith({ pods }), plan: { ...plan, workloads: ["web", "api"] } })
+    const colours = all("[data-testid=scene-pod]").map((pod) => [
+      pod.querySelector(".scene-version")?.textContent,
+      pod.style.getPropertyValue("--identity"),
+    ])
+    expect(Object.fromEntries(colours)).toEqual({
+      v1: versionColour(0),
+      v2: versionColour(1),
+      v7: versionColour(0),
+      v8: versionColour(1),
+    })
   })
 
   test("without requests has its workload, and only shapes for many Pods", () => {

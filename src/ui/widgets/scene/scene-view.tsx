@@ -1,27 +1,23 @@
 import { useMemo, type ReactNode } from "react"
 import { useStore } from "zustand"
-import {
-  shownPods,
-  spanAt,
-  dotsOf,
-  tallyAt,
-  type PodSpan,
-  type Scene,
-  type ScenePod,
-  type ScenePlan,
-} from "../../../worker/protocol/scene.ts"
+import { groupBy } from "../../../core/base/group.ts"
+import { spanAt, dotsOf, tallyAt, type Scene, type ScenePod, type ScenePlan } from "../../../worker/protocol/scene.ts"
+import type { Size } from "../rect.ts"
 import { timeText } from "../run-chart/amounts.ts"
 import { useSize } from "../use-size.ts"
+import { versionColour } from "../version-colour.ts"
 import { Bins } from "./bins.tsx"
 import { GaugeCard, type Gauge } from "./gauges.tsx"
-import { boxStyle, layoutScene, leastHeight, ownersIn, spanIn, type Size } from "./layout.ts"
+import { boxStyle, layoutScene, leastHeight, ownersIn, spanIn } from "./layout.ts"
 import { Members } from "./members.tsx"
 import { NodeFrames } from "./node-frames.tsx"
-import type { Film, Playback } from "./playback.ts"
+import type { Clock, Film, Playback } from "./playback.ts"
 import { PodCard, PodTile } from "./pod-card.tsx"
-import { dotsAt, recentLosses } from "./requests.ts"
+import { RequestLayer } from "./request-layer.tsx"
+import { legsAt, legsOf, recentLosses } from "./requests.ts"
 import { lossText } from "./scene-text.ts"
-import { Requests, Routes } from "./traffic.tsx"
+import { Routes } from "./traffic.tsx"
+import { wiresOf } from "./wires.ts"
 import { WorkloadCard } from "./workload-card.tsx"
 
 interface Props {
@@ -33,7 +29,6 @@ interface Props {
   readonly natural: Size
 }
 
-const colourCount = 8
 const zoomMax = 1.45
 
 /** One moment of one run, as things. The rows and the text alternative say the same in words. */
@@ -41,15 +36,16 @@ export function SceneView({ scene, plan, gauges, film, playback, natural }: Prop
   const [width, widthRef] = useSize("clientWidth")
   const [height, heightRef] = useSize("clientHeight")
   const at = useStore(playback.store, (state) => state.at) ?? film.moment
+  const clock = useStore(playback.store, (state) => state.clock)
   const comfortable = Math.max(1, Math.min(zoomMax, width / natural.width, height / natural.height))
   const zoom = height > 0 ? Math.min(comfortable, height / leastHeight(scene, plan)) : 1
   const size = useMemo(() => ({ width: width / zoom, height: height / zoom }), [width, height, zoom])
-  const colourAt = useMemo(() => coloursIn(scene, plan), [scene, plan])
+  const colourAt = useMemo(() => coloursIn(scene), [scene])
   const colourOf = (pod: number): string => colourAt(pod, at)
   const drawn = (): ReactNode => {
     if (plan.subject === "members") return <Members members={scene.members ?? []} size={size} at={at} />
     if (plan.bins) return <Bins {...{ scene, plan, size, colourOf, at }} resource={plan.bins} />
-    if (plan.subject !== "values") return <Workloads {...{ scene, plan, gauges, film, size, colourOf, at }} />
+    if (plan.subject !== "values") return <Workloads {...{ scene, plan, gauges, film, size, colourAt, at, clock }} />
     return (
       <div className="scene-values flex h-full flex-col items-center justify-center gap-2">
         {gauges.map((gauge) => (
@@ -77,30 +73,39 @@ export function SceneView({ scene, plan, gauges, film, playback, natural }: Prop
   )
 }
 
-/** Each release has a colour, in the order in which they appear. */
-function coloursIn(scene: Scene, plan: ScenePlan): (pod: number, at: number) => string {
-  const releaseOf = ({ workload }: ScenePod, span: PodSpan | undefined): string => `${workload} ${span?.version}`
-  const inOrder = [
-    ...new Set(shownPods(scene, plan).flatMap(({ pod }) => pod.spans.map((span) => releaseOf(pod, span)))),
-  ]
+/** A Pod has the colour of its version. Each workload counts its own versions, in the order in which they appear. */
+function coloursIn({ pods }: Scene): (pod: number, at: number) => string {
+  const versionsOf = (own: readonly ScenePod[]): readonly (string | undefined)[] => {
+    const spans = own.flatMap((pod) => pod.spans).toSorted((a, b) => a.from - b.from)
+    return [...new Set(spans.map(({ version }) => version))]
+  }
+  const versions = new Map([...groupBy(pods, ({ workload }) => workload)].map(([name, own]) => [name, versionsOf(own)]))
   return (index, at) => {
-    const pod = scene.pods[index]
-    const release = pod ? releaseOf(pod, pod.spans.findLast(({ from }) => from <= at) ?? pod.spans[0]) : ""
-    // A second version in green would look like a status.
-    return `var(--identity-${(2 * Math.max(0, inOrder.indexOf(release))) % (colourCount - 1)})`
+    const { workload = "", spans = [] } = pods[index] ?? {}
+    const span = spans.findLast(({ from }) => from <= at) ?? spans[0]
+    return versionColour(Math.max(0, versions.get(workload)?.indexOf(span?.version) ?? 0))
   }
 }
 
 interface WorkloadsProps extends Omit<Props, "playback" | "natural"> {
   readonly size: Size
-  readonly colourOf: (pod: number) => string
+  readonly colourAt: (pod: number, at: number) => string
   readonly at: number
+  readonly clock: Clock | undefined
 }
 
-function Workloads({ scene, plan, gauges, film: { axis, pace }, size, colourOf, at }: WorkloadsProps): ReactNode {
+function Workloads({ scene, plan, gauges, film, size, colourAt, at, clock }: WorkloadsProps): ReactNode {
+  const { axis } = film
+  const { pace } = clock ?? film
   const layout = useMemo(() => layoutScene(scene, plan, size), [scene, plan, size])
   const dots = useMemo(() => dotsOf(scene.traffic, axis), [scene, axis])
-  const drawn = dotsAt(dots, layout, pace, at)
+  const wires = useMemo(() => (plan.hasRequests ? wiresOf(layout) : undefined), [plan.hasRequests, layout])
+  const legs = useMemo(
+    () => (wires ? legsOf(dots, { layout, wires, pace, colourAt }) : []),
+    [dots, layout, wires, pace, colourAt],
+  )
+  const watched = pace.watchedAt(at)
+  const drawn = legsAt(legs, watched)
   const losses = recentLosses(dots, pace, at)
   // A StatefulSet's Pod has the name of the one that it replaces, but not its requests.
   const createdAt = (pod: number): number =>
@@ -112,14 +117,15 @@ function Workloads({ scene, plan, gauges, film: { axis, pace }, size, colourOf, 
           at,
         ).served
       : undefined
+  const hasRules = plan.hasRequests && scene.traffic?.entrance?.hasRules === true
   const isCutOff = (name: string | undefined): boolean =>
     spanAt(scene.nodes.find((node) => node.name === name)?.failures, at) !== undefined
   return (
     <>
       <NodeFrames columns={layout.columns} at={at} />
-      {plan.hasRequests && (
+      {wires && (
         <Routes
-          {...{ scene, layout, dots, drawn, at }}
+          {...{ scene, layout, wires, dots, drawn, at }}
           loss={lossText(losses.get(undefined))}
           time={timeText(at, axis.until - axis.from)}
         />
@@ -144,10 +150,15 @@ function Workloads({ scene, plan, gauges, film: { axis, pace }, size, colourOf, 
         const pod = scene.pods[index]
         const span = pod && spanIn(seat, pod, at, axis)
         if (!pod || !span) return null
-        const shared = { pod, span, box, at, colour: colourOf(index) }
+        const shared = { pod, span, box, at, colour: colourAt(index, at) }
         const key = `${index} ${from}`
         return layout.isTiled ? (
-          <PodTile key={key} {...shared} />
+          <PodTile
+            key={key}
+            {...shared}
+            isUnrouted={hasRules && !spanAt(pod.routed, at)}
+            isLosing={losses.has(index)}
+          />
         ) : (
           <PodCard
             key={key}
@@ -160,7 +171,7 @@ function Workloads({ scene, plan, gauges, film: { axis, pace }, size, colourOf, 
           />
         )
       })}
-      <Requests drawn={drawn} colourOf={colourOf} />
+      <RequestLayer {...{ legs, watched, clock }} />
     </>
   )
 }

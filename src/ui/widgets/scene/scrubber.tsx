@@ -1,13 +1,16 @@
 import { Pause, Play } from "lucide-react"
-import { useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from "react"
+import { useMemo, useRef, type KeyboardEvent, type PointerEvent, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { timeText } from "../run-chart/amounts.ts"
 import { badgePadding, labelWidth } from "../run-chart/labels.ts"
 import { AxisBadge, gutter } from "../run-chart/run-chart.tsx"
 import { timeScale } from "../run-chart/scale.ts"
+import type { Interval } from "../../../worker/protocol/history.ts"
 import { useSize } from "../use-size.ts"
-import type { Film, Playback } from "./playback.ts"
+import { Animated, type Track } from "./animated.tsx"
+import { cells, playSeconds } from "./pace.ts"
+import type { Clock, Film, Playback } from "./playback.ts"
 
 interface Props {
   readonly playback: Playback
@@ -22,12 +25,37 @@ const sidewaysPixels = 6
 /** The key presses from one end of the axis to the other. */
 const steps = 50
 
+const translated = (x: number): { readonly transform: string } => ({ transform: `translateX(${x}px)` })
+
+/** Where the line and the middle of its badge are at a time. Both are on whole pixels, which keeps them sharp. */
+function playheadAt(at: number, axis: Interval, width: number): Readonly<Record<"line" | "badge", number>> {
+  const x = timeScale(axis, width, gutter).x(at)
+  const badgeMax = width - labelWidth(timeText(at, axis.until - axis.from)) / 2 - 6
+  return { line: Math.round(x), badge: Math.round(Math.min(x, badgeMax)) }
+}
+
+function trackOf(part: "line" | "badge", { origin, pace }: Clock, axis: Interval, width: number): Track {
+  const times = Array.from({ length: cells + 1 }, (_, i) => axis.from + ((axis.until - axis.from) * i) / cells)
+  const places = times.map((at) => playheadAt(at, axis, width)[part])
+  const keyframes = places.map((x, i) => ({
+    ...translated(x),
+    offset: Math.max(0, Math.min(1, pace.watchedAt(times[i] ?? 0) / playSeconds)),
+    easing: `steps(${Math.max(1, Math.round(Math.abs((places[i + 1] ?? x) - x) * devicePixelRatio))})`,
+  }))
+  return { keyframes, from: 0, until: playSeconds, origin }
+}
+
 /** Puts the scene's playhead on the rows, where the reader can drag it. What is still to come is dimmed. */
 export function Scrubber({ playback, film, below, children }: Props): ReactNode {
   const [width, ref] = useSize("clientWidth")
   const scale = timeScale(film.axis, width, gutter)
   const at = useStore(playback.store, (state) => state.at) ?? film.moment
   const isPlaying = useStore(playback.store, ({ mode }) => mode === "playing")
+  const clock = useStore(playback.store, (state) => state.clock)
+  const tracks = useMemo(
+    () => clock && { line: trackOf("line", clock, film.axis, width), badge: trackOf("badge", clock, film.axis, width) },
+    [clock, film.axis, width],
+  )
   const touchedAt = useRef(-Infinity)
   const seek = ({ clientX, currentTarget }: PointerEvent): void =>
     playback.seek(scale.timeAt(clientX - currentTarget.getBoundingClientRect().left))
@@ -54,8 +82,8 @@ export function Scrubber({ playback, film, below, children }: Props): ReactNode 
     playback.seek(Math.max(from, Math.min(until, to)))
   }
   const time = timeText(at, film.axis.until - film.axis.from)
-  const x = scale.x(at)
-  const badge = { middle: Math.min(x, width - labelWidth(time) / 2 - 6), text: time }
+  const place = playheadAt(at, film.axis, width)
+  const badge = { middle: place.badge, text: time }
   const label = t(isPlaying ? "scene>pause" : "scene>play")
   const Icon = isPlaying ? Pause : Play
   return (
@@ -75,14 +103,25 @@ export function Scrubber({ playback, film, below, children }: Props): ReactNode 
         data-testid="playhead"
         data-at={at.toFixed(2)}
       >
-        <div className="absolute top-8 right-0 bottom-4 bg-canvas/40 print:hidden" style={{ left: x }} />
-        <div className="absolute top-8 bottom-4 w-0.5 bg-accent forced-color-adjust-none" style={{ left: x - 1 }} />
-        <span
-          className="absolute bottom-0 -translate-x-1/2 rounded-full bg-accent text-tiny leading-4 font-semibold whitespace-nowrap text-on-accent tabular-nums"
-          style={{ left: badge.middle, paddingInline: badgePadding }}
+        <div className="absolute inset-x-0 top-8 bottom-4 overflow-hidden">
+          <Animated
+            track={tracks?.line}
+            className="-ml-px h-full border-l-2 border-accent bg-canvas/40 print:bg-transparent"
+            style={tracks ? undefined : translated(place.line)}
+          />
+        </div>
+        <Animated
+          track={tracks?.badge}
+          className="absolute bottom-0 left-0 flex w-0 justify-center"
+          style={tracks ? undefined : translated(place.badge)}
         >
-          {time}
-        </span>
+          <span
+            className="rounded-full bg-accent text-tiny leading-4 font-semibold whitespace-nowrap text-on-accent tabular-nums"
+            style={{ paddingInline: badgePadding }}
+          >
+            {time}
+          </span>
+        </Animated>
       </div>
       <button
         type="button"

@@ -3,31 +3,25 @@ import type { ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { spanAt, tallyAt, type Dot, type Scene } from "../../../worker/protocol/scene.ts"
 import { StatusShape } from "../shape.tsx"
+import { pathOf } from "../wires/shape.ts"
 import { boxStyle, type SceneLayout } from "./layout.ts"
-import { pathToPod, type DrawnDot } from "./requests.ts"
+import type { Leg } from "./requests.ts"
+import type { PodWire, SceneWires } from "./wires.ts"
 
 interface Props {
   readonly scene: Scene
   readonly layout: SceneLayout
   readonly dots: readonly Dot[]
-  readonly drawn: readonly DrawnDot[]
+  readonly wires: SceneWires
+  readonly drawn: readonly Leg[]
   readonly at: number
+  readonly loss: string | undefined
+  readonly time: string
 }
 
-/** In a narrower gap, the reason for a loss stands under the Service instead. */
-const lossWidthMin = 100
-
 /** The users, their Service, and a line for each Pod that its rules lead to. */
-export function Routes({
-  scene,
-  layout,
-  dots,
-  drawn,
-  at,
-  loss,
-  time,
-}: Props & { readonly loss: string | undefined; readonly time: string }): ReactNode {
-  const { users, entrance, seats, isTiled } = layout
+export function Routes({ scene, layout, wires, dots, drawn, at, loss, time }: Props): ReactNode {
+  const { users, entrance, captions, isTiled } = layout
   const { served, failed } = tallyAt(dots, at)
   const { entrance: { kind = "", name = "", hasRules = false } = {}, perDot = 1 } = scene.traffic ?? {}
   const routed = scene.pods.flatMap((pod, index) => (spanAt(pod.routed, at) ? index : []))
@@ -36,28 +30,24 @@ export function Routes({
     ...new Set(drawn.flatMap(({ shape, pod }) => (shape === "dot" && pod !== undefined ? pod : []))),
   ].filter((pod) => !routed.includes(pod))
   const connected = scene.pods.flatMap(({ connected: span }, index) => (span && spanAt([span], at) ? index : []))
-  const pathsTo = (pods: readonly number[]): string =>
-    pods
-      .flatMap((pod) => seats.findLast((seat) => seat.pod === pod) ?? [])
-      .map(({ box }) => pathToPod(entrance, box))
-      .join("")
+  const wiresTo = (pods: readonly number[]): readonly PodWire[] => [
+    ...new Set(pods.flatMap((pod) => wires.toPods.get(pod) ?? [])),
+  ]
+  const pathsTo = (pods: readonly number[]): string => wiresTo(pods).map(pathOf).join("")
   const hasEntrance = users !== entrance
-  const toEntrance = !hasEntrance ? "" : `M${users.x + users.width} ${users.y + users.height / 2}H${entrance.x}`
+  const toEntrance = wires.toEntrance ? pathOf(wires.toEntrance) : ""
   const hasNoEndpoint = hasRules && routed.length === 0
-  const lossPlace =
-    entrance.x - users.x - users.width >= lossWidthMin
-      ? {
-          left: users.x + users.width,
-          width: entrance.x - users.x - users.width,
-          bottom: `calc(100% - ${users.y + users.height / 2 - 7}px)`,
-        }
-      : { left: entrance.x - 14, width: entrance.width + 22, top: entrance.y + entrance.height + 2 }
+  const isPerDotCovered = loss !== undefined && captions.loss === captions.perDot
   return (
     <>
       <svg className="absolute inset-0 size-full fill-none">
-        <path d={toEntrance + pathsTo(routed)} className={isTiled ? "stroke-line" : "stroke-line-strong"} />
+        <path d={toEntrance + pathsTo(routed)} className="stroke-line-strong" />
         <path d={pathsTo(justRouted)} strokeDasharray="2 3" className="stroke-line-strong" />
         {connected.length > 0 && <path d={toEntrance + pathsTo(connected)} className="scene-connection" />}
+        {isTiled &&
+          wiresTo([...wires.toPods.keys()]).map(({ end }) => (
+            <rect key={end.x} {...end} rx={5} className="stroke-line-strong" />
+          ))}
       </svg>
       <div className="diagram-pill absolute grid place-content-center justify-items-center" style={boxStyle(users)}>
         <strong className="flex items-center gap-1 font-semibold">
@@ -73,15 +63,15 @@ export function Routes({
           <span className={failed > 0 ? "font-semibold text-problem" : ""}>{t("scene>failed", { count: failed })}</span>
         </span>
       </div>
-      {perDot > 1 && (
-        <p className="absolute pl-3 text-tiny text-muted" style={{ left: users.x, top: users.y + users.height + 1 }}>
+      {captions.perDot && !isPerDotCovered && (
+        <p className="scene-caption text-muted" style={boxStyle(captions.perDot)}>
           {t("scene>perDot", { count: perDot })}
         </p>
       )}
-      {loss !== undefined && (
+      {captions.loss && loss !== undefined && (
         <p
-          className="absolute text-center text-tiny font-semibold text-problem"
-          style={lossPlace}
+          className="scene-caption font-semibold text-problem"
+          style={boxStyle(captions.loss)}
           data-testid="scene-loss"
         >
           {loss}
@@ -104,26 +94,5 @@ export function Routes({
         )}
       </div>
     </>
-  )
-}
-
-const cross = "M-4-4l8 8m0-8l-8 8"
-
-export function Requests({
-  drawn,
-  colourOf,
-}: Pick<Props, "drawn"> & { readonly colourOf: (pod: number) => string }): ReactNode {
-  return (
-    <svg className="absolute inset-0 size-full overflow-visible">
-      {drawn.map(({ id, shape, x, y, opacity, pod }) => (
-        <g key={id} transform={`translate(${x.toFixed(1)} ${y.toFixed(1)})`} opacity={opacity} data-request={shape}>
-          {shape === "cross" || shape === "retry" ? (
-            <path d={cross} />
-          ) : (
-            <circle r={shape === "ring" ? 3.5 : 4.5} {...(pod !== undefined && { color: colourOf(pod) })} />
-          )}
-        </g>
-      ))}
-    </svg>
   )
 }
