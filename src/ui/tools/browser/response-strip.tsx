@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from "react"
+import { memo, useState, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { hashString } from "../../../core/base/hash.ts"
 import { hasFailed, type Visit } from "../../../worker/protocol/browser.ts"
@@ -105,19 +105,11 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
                 className="grid h-2.5 w-2/5 shrink-0 gap-px bg-hover"
                 style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
               >
-                {own.map((visit) => (
-                  <span
-                    key={visit.number}
-                    title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
-                    className={
-                      hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px] forced-colors:bg-text!"
-                    }
-                    style={{
-                      gridColumn: columns - shown.length + shown.indexOf(visit) + 1,
-                      background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)),
-                    }}
-                  />
-                ))}
+                {/* Every cell stays, because inserting an element makes the browser check the page's :has() rules. */}
+                {Array.from({ length: columns }, (_, column) => {
+                  const visit = shown[column - columns + shown.length]
+                  return <Cell key={column} visit={visit && own.includes(visit) ? visit : undefined} />
+                })}
               </span>
             </li>
           )
@@ -126,3 +118,15 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
     </div>
   )
 }
+
+const Cell = memo(function Cell({ visit }: { readonly visit: Visit | undefined }): ReactNode {
+  const t = useText()
+  if (!visit) return <span />
+  return (
+    <span
+      title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
+      className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px] forced-colors:bg-text!"}
+      style={{ background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)) }}
+    />
+  )
+})
