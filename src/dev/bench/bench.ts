@@ -18,7 +18,7 @@ export interface Bench {
   readonly aim?: { readonly atLeast: number } | { readonly atMost: number }
   /**
    * Sets the target against the last release, whose checkout `--baseline=DIR` names. 0 means no slower than that
-   * release, and 0.05 at most 5% slower.
+   * release, 0.05 at most 5% slower, and -0.4 at most 0.6 of its cost.
    */
   readonly slowdownMax?: number
   /**

@@ -113,23 +113,27 @@ const sliderBench = (id: string, title: string, open: typeof openEssay): Bench =
     }),
 })
 
-/** `enter` is called when the essay's first scene has begun to play. */
-const cpuBench = (id: string, title: string, enter?: (page: Page, root: Locator) => Promise<void>): Bench => ({
+/** Called when the essay's first scene has begun to play. */
+type Enter = (page: Page, root: Locator) => Promise<void>
+
+const figureCpu = (checkout: string, enter?: Enter): Promise<Measurement> =>
+  withSite(checkout, async (browser, url) => {
+    const page = await newPage(browser)
+    const root = await openEssay(page, url, "strategy")
+    await root.locator("[data-playing=true]").waitFor()
+    await enter?.(page, root)
+    await page.waitForTimeout(2_000)
+    const [cpuBefore, start] = [await cpuSecondsOf(browser), performance.now()]
+    await page.waitForTimeout(sampleMillis)
+    return { value: (100_000 * ((await cpuSecondsOf(browser)) - cpuBefore)) / (performance.now() - start) }
+  })
+
+const stillBench = (id: string, title: string, enter: Enter): Bench => ({
   id,
   title,
   unit: "% of a core",
-  ...(enter && { aim: { atMost: 1 } }),
-  run: () =>
-    withSite(thisCheckout, async (browser, url) => {
-      const page = await newPage(browser)
-      const root = await openEssay(page, url, "strategy")
-      await root.locator("[data-playing=true]").waitFor()
-      await enter?.(page, root)
-      await page.waitForTimeout(2_000)
-      const [cpuBefore, start] = [await cpuSecondsOf(browser), performance.now()]
-      await page.waitForTimeout(sampleMillis)
-      return { value: (100_000 * ((await cpuSecondsOf(browser)) - cpuBefore)) / (performance.now() - start) }
-    }),
+  aim: { atMost: 1 },
+  run: () => figureCpu(thisCheckout, enter),
 })
 
 export const figures: readonly Bench[] = [
@@ -149,9 +153,16 @@ export const figures: readonly Bench[] = [
   },
   sliderBench("slider-stored", "A slider until a stored run is painted", openEssay),
   sliderBench("slider-ahead", "A slider until a run computed ahead is painted", openStaged),
-  cpuBench("cpu-scene-playing", "A figure plays"),
-  cpuBench("cpu-scene-resting", "A figure is at rest", (_, root) => root.locator("[data-playing=false]").waitFor()),
-  cpuBench("cpu-scene-away", "A figure has left the view while it played", (page) =>
+  {
+    id: "cpu-scene-playing",
+    title: "A figure plays",
+    unit: "% of a core",
+    slowdownMax: -0.5,
+    run: () => figureCpu(thisCheckout),
+    runIn: (checkout) => figureCpu(checkout),
+  },
+  stillBench("cpu-scene-resting", "A figure is at rest", (_, root) => root.locator("[data-playing=false]").waitFor()),
+  stillBench("cpu-scene-away", "A figure has left the view while it played", (page) =>
     page.evaluate(() => scrollTo(0, document.body.scrollHeight)),
   ),
 ]

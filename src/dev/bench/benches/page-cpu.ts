@@ -10,13 +10,32 @@ const settleMillis = 7_000
 /** Three periods of the nodes' heartbeats, and two of the automatic saves. */
 const sampleMillis = 30_000
 
+const movingDot = ".request-dot[data-source]"
+
 interface Situation extends Pick<Bench, "id" | "title" | "aim" | "slowdownMax"> {
   /** A first visit opens the first lesson, and a later one the sandbox. */
   readonly isFirstVisit?: true
   readonly enter?: (page: Page) => Promise<void>
+  /** Throws if the page is not in the state that the benchmark is about. It is called before and after the sample. */
+  readonly check?: (page: Page) => Promise<void>
 }
 
-const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<Measurement> =>
+/** Somebody is there, so motion goes on for the next minute. */
+async function movePointer(page: Page): Promise<void> {
+  await page.locator(movingDot).first().waitFor({ state: "attached" })
+  await page.waitForTimeout(settleMillis)
+  await page.mouse.move(900, 20)
+}
+
+const checkDotsMove = (page: Page): Promise<void> =>
+  page.locator(movingDot).first().waitFor({ state: "attached", timeout: 5_000 })
+
+async function checkCountGrows(page: Page): Promise<void> {
+  const count = await page.getByTestId("served-users").getAttribute("data-count")
+  await page.locator(`[data-testid=served-users]:not([data-count="${count}"])`).waitFor({ timeout: 10_000 })
+}
+
+const measure = ({ isFirstVisit, enter, check }: Situation, checkout: string): Promise<Measurement> =>
   withSite(checkout, async (browser, url) => {
     const page = await browser.newPage({
       viewport: { width: 1366, height: 650 },
@@ -32,14 +51,35 @@ const measure = ({ isFirstVisit, enter }: Situation, checkout: string): Promise<
         .waitFor()
     await enter?.(page)
     await page.waitForTimeout(settleMillis)
+    await check?.(page)
     const [cpuBefore, start] = [await cpuSecondsOf(browser), performance.now()]
     await page.waitForTimeout(sampleMillis)
     const cpuMillis = 1_000 * ((await cpuSecondsOf(browser)) - cpuBefore)
-    return { value: (100 * cpuMillis) / (performance.now() - start) }
+    const value = (100 * cpuMillis) / (performance.now() - start)
+    await check?.(page)
+    return { value }
   })
 
 const situations: readonly Situation[] = [
-  { id: "cpu-lesson", title: "The first lesson waits, with visitors", slowdownMax: 0.5, isFirstVisit: true },
+  {
+    id: "cpu-lesson",
+    title: "The first lesson waits, while its dots move",
+    slowdownMax: -0.4,
+    isFirstVisit: true,
+    enter: movePointer,
+    check: checkDotsMove,
+  },
+  {
+    id: "cpu-lesson-resting",
+    title: "The first lesson, a minute after the last input",
+    slowdownMax: -0.8,
+    isFirstVisit: true,
+    async enter(page) {
+      await movePointer(page)
+      await page.waitForTimeout(60_000 - settleMillis)
+    },
+    check: checkCountGrows,
+  },
   { id: "cpu-idle", title: "An idle sandbox", slowdownMax: 0 },
   {
     id: "cpu-paused",
