@@ -16,6 +16,7 @@ import { Quiz } from "../../learning/quiz/index.tsx"
 import { listenForShortcuts } from "../../tools/actions/shortcuts.ts"
 import { lazyComponent, prefetchComponents } from "../../widgets/lazy.tsx"
 import { arrangePanesByActivity } from "../layout/arrange.ts"
+import { watchPresence } from "../../view-state/presence.ts"
 import { syncTheme } from "../../view-state/theme.ts"
 import { tolerateTranslator } from "../../platform/translator.ts"
 import { keepDraft } from "../../tools/editor/keep-draft.ts"
@@ -50,6 +51,7 @@ export function startPage(handle: EngineHandle, engineDownload?: Promise<void>):
   showView(new URLSearchParams(location.search).get("view"))
   listenForShortcuts()
   keepDraft()
+  watchPresence()
   connect(engine)
   navigation.subscribe(({ screen }) => reportCovered(hidesCluster(screen)))
   // Until the engine has answered, other downloads would compete with it for the network and the CPU.

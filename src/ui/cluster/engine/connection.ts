@@ -43,6 +43,7 @@ import type { RequestsListed, RequestsQuery } from "../../../worker/protocol/req
 import type { Catalog, Files } from "../../../teaching/lessons/contract.ts"
 import type { Question } from "../../../teaching/why/contract.ts"
 import { subjectOf } from "../../view-state/selection.ts"
+import { isResting, noteClusterChange, noteInput, presence } from "../../view-state/presence.ts"
 import { settings } from "../../view-state/settings.ts"
 import { askBeforeEnding } from "../../view-state/end-question.ts"
 import { whyRefused } from "./refusal.ts"
@@ -115,12 +116,22 @@ let watched: readonly string[] = []
 let diagram: DiagramRequest | undefined
 let direction: DirectionRequest | undefined
 let withheldAttempts: readonly number[] = []
-const frameScheduler = new FrameScheduler(() => {
+const frameScheduler = new FrameScheduler(poll, world.getState, isInSight)
+settings.subscribe(() => frameScheduler.soon())
+presence.subscribe((state) => state.isResting || frameScheduler.soon())
+// The page does not see a click inside the Browser pane's frame, but only the request that it causes.
+inputListeners.add(noteInput)
+
+function poll(): void {
   if (!world.getState().booted || world.getState().failed) return
   watched = [...new Set([...watchedBy(settings.getState().selection), ...[...watches].flatMap(({ keys }) => keys)])]
   handle?.requestFrame(watched, diagram)
-}, world.getState)
-settings.subscribe(() => frameScheduler.soon())
+}
+
+/** An iframe cannot tell whether it has been scrolled out of view. */
+function isInSight(): boolean {
+  return globalThis.parent === globalThis.self && globalThis.document?.hidden === false
+}
 
 /**
  * Listens to the engine and starts requesting frames. Every request to the engine, except a save, also schedules a
@@ -618,9 +629,18 @@ function applyFrame(frame: Frame): void {
   noteClusterContents()
   for (const listener of frameListeners) listener()
   if (frame.journeys) for (const listener of journeyListeners) listener(frame.journeys, before.now)
-  if (needsNextFrame(frame, before)) frameScheduler.soon()
-  else if (frame.isIdle && !showsRequests(world.getState())) frameScheduler.atNextSecond()
+  const after = world.getState()
+  if (isEventful(before, after)) noteClusterChange()
+  const isInRealTime = frame.playing && !frame.skipping && after.speed === 1
+  if (isInRealTime && isResting()) frameScheduler.rest()
+  else if (needsNextFrame(frame, before)) frameScheduler.soon()
+  else if (frame.isIdle && !showsRequests(after)) frameScheduler.atNextSecond()
+  else if (isInRealTime) frameScheduler.atRoutinePace()
 }
+
+/** Whether a frame shows more than the routine of a cluster in real time. */
+const isEventful = (before: World, { pods, playing, skipping, speed, following }: World): boolean =>
+  pods !== before.pods || skipping || (playing && (speed !== 1 || following.on))
 
 /** Whether simulated users or the Browser pane are sending requests, whose progress the engine does not announce. */
 const showsRequests = ({ traffic: flows, browser }: World): boolean =>

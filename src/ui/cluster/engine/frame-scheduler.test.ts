@@ -48,7 +48,7 @@ test("polls a booting cluster less often, but on the next animation frame if req
 })
 
 test.each([
-  ["in real time", realTime, 40],
+  ["in real time", realTime, 20],
   ["at a higher speed", { ...realTime, speed: 5 }, 100],
   ["while paused", { ...realTime, playing: false }, 10],
 ])("polls at a steady rate %s once nothing changes", (_, playback, pollsInTenSeconds) => {
@@ -84,4 +84,31 @@ test("polls an idle cluster once in each simulated second, and at once after a c
   scheduler.soon()
   runAnimationFrame()
   expect(polledAt.slice(-5)).toEqual([72_000, 73_000, 74_000, 75_000, 75_500])
+})
+
+test("at rest, waits for the next second even after a change", () => {
+  const scheduler = new FrameScheduler(vi.fn(), () => realTime)
+  scheduler.soon()
+  runAnimationFrame()
+  scheduler.rest()
+  vi.advanceTimersByTime(999)
+  expect(callbacks).toHaveLength(0)
+  vi.advanceTimersByTime(1)
+  expect(callbacks).toHaveLength(1)
+})
+
+test("asks for no animation frame between changes while it is in sight, and stops when it is not", () => {
+  const poll = vi.fn()
+  let isInSight = true
+  new FrameScheduler(
+    poll,
+    () => realTime,
+    () => isInSight,
+  ).soon()
+  runAnimationFrame()
+  vi.advanceTimersByTime(300)
+  expect([poll.mock.calls.length, callbacks.length]).toEqual([4, 0])
+  isInSight = false
+  vi.advanceTimersByTime(10_000)
+  expect([poll.mock.calls.length, callbacks.length]).toEqual([4, 1])
 })

@@ -6,7 +6,7 @@ const activeMillis = 100
 /** How many polls at that interval follow a change, so that its effects, such as a command's output, show promptly. */
 const activePolls = 10
 /** The interval while only routine things happen in real time, such as user traffic. */
-const routineMillis = 250
+const routineMillis = 500
 /** A paused world changes only on request. */
 const pausedMillis = 1_000
 /**
@@ -28,13 +28,16 @@ export const isBooting = (playback: Playback): boolean =>
 export class FrameScheduler {
   readonly #poll: () => void
   readonly #playback: () => Playback
+  readonly #isInSight: () => boolean
   #isScheduled = false
   #pollsWhileHidden = false
   #turn = 0
   #pollsSinceChange = 0
   #idleTimer: ReturnType<typeof setTimeout> | undefined
 
-  constructor(poll: () => void, playback: () => Playback) {
+  /** Unless `isInSight` is sure of it, each poll waits for an animation frame, which a hidden page does not get. */
+  constructor(poll: () => void, playback: () => Playback, isInSight: () => boolean = () => false) {
+    this.#isInSight = isInSight
     this.#playback = playback
     this.#poll = poll
   }
@@ -50,10 +53,18 @@ export class FrameScheduler {
    * cluster needs no more, because its clocks and heartbeat rings move once a second.
    */
   atNextSecond(): void {
-    if (this.#isScheduled || this.#pollsSinceChange < activePolls) return
-    const elapsedMillis = Math.floor(this.#playback().now / 1_000)
-    clearTimeout(this.#idleTimer)
-    this.#idleTimer = setTimeout(() => this.#schedule(), 1_000 - (elapsedMillis % 1_000))
+    this.#postpone(1_000)
+  }
+
+  /** Keeps routine polls in step with the simulated clock, so that its seconds are shown evenly. */
+  atRoutinePace(): void {
+    this.#postpone(routineMillis)
+  }
+
+  /** Like `atNextSecond`, even after a change, because nobody is watching. */
+  rest(): void {
+    this.#pollsSinceChange = activePolls
+    this.atNextSecond()
   }
 
   /** Browsers give no animation frames to an iframe that is out of sight. With this on, a timer stands in for them. */
@@ -71,12 +82,28 @@ export class FrameScheduler {
     const onFrame = (): void => {
       if (turn !== this.#turn || !this.#isScheduled) return
       this.#isScheduled = false
-      this.#idleTimer = setTimeout(() => this.#schedule(), this.#intervalMillis())
-      this.#pollsSinceChange++
-      this.#poll()
+      this.#pollNow()
     }
     requestAnimationFrame(onFrame)
     if (this.#pollsWhileHidden) setTimeout(onFrame, activeMillis)
+  }
+
+  #postpone(periodMillis: number): void {
+    if (this.#isScheduled || this.#pollsSinceChange < activePolls) return
+    const elapsedMillis = Math.floor(this.#playback().now / 1_000)
+    clearTimeout(this.#idleTimer)
+    this.#idleTimer = setTimeout(() => this.#onTimer(), periodMillis - (elapsedMillis % periodMillis))
+  }
+
+  #onTimer(): void {
+    if (this.#isInSight()) this.#pollNow()
+    else this.#schedule()
+  }
+
+  #pollNow(): void {
+    this.#idleTimer = setTimeout(() => this.#onTimer(), this.#intervalMillis())
+    this.#pollsSinceChange++
+    this.#poll()
   }
 
   #intervalMillis(): number {

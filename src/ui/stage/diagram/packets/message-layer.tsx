@@ -5,6 +5,7 @@ import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { clock, onFrame, traffic } from "../../../cluster/engine/connection.ts"
 import type { Trace } from "../../../cluster/engine/traffic.ts"
 import { world } from "../../../cluster/engine/world.ts"
+import { isResting } from "../../../view-state/presence.ts"
 import { onColoursChange } from "../../../view-state/theme.ts"
 import { useText } from "../../../widgets/text.ts"
 import { traceSpeedMin } from "../../../view-state/speed.ts"
@@ -63,7 +64,7 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wordi
   let frame = 0
   let fadeTimer: ReturnType<typeof setTimeout> | undefined
   const traces = (): readonly Trace[] =>
-    [...traffic.traces.values()].filter(
+    (isResting() ? [] : [...traffic.traces.values()]).filter(
       ({ from, to, followed }) =>
         (messages === "all" || (messages === "action" && followed)) && lanes.between(from, to),
     )

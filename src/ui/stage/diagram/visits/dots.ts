@@ -1,5 +1,7 @@
 // The dots of single requests. Each is an element that the browser's compositor moves, so the page runs no code for
-// the frames in between.
+// the frames in between. The start and the end of an animation each cost the page a frame of its own. A request that is
+// known to be served therefore has one animation for its delay, its travel and its end, and is removed with the next
+// update from the engine, before that animation finishes.
 import type { Journey } from "../../../../worker/protocol/visits.ts"
 import type { Layout } from "../layout/layout.ts"
 import type { Point } from "../../../widgets/rect.ts"
@@ -11,6 +13,8 @@ const pixelsPerMilli = 0.26
 const travelMillis = { min: 450, max: 1_100 }
 const queueMillis = 150
 const endMillis = { served: 220, lost: 1_100, unknown: 300 }
+/** How long an invisible dot waits to be swept away, before it removes itself. */
+const lingerMillis = 700
 
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
 
@@ -28,22 +32,50 @@ function keyframesAlong({ points }: Course): Keyframe[] {
   return points.map((point, i) => ({ ...shownAt(point), offset: (distances[i] ?? 0) / length }))
 }
 
-/** One request's element. It travels, waits as a ring if it has no outcome yet, and ends. */
+const sunkAt = ({ x, y }: Point): Keyframe => ({ transform: `${at({ x, y: y + 6 })} scale(0.3)`, opacity: 0 })
+
+/** The milliseconds after a dot's creation at which it sets out, arrives and has faded. */
+interface Timetable {
+  readonly leaves: number
+  readonly arrives: number
+  readonly fades: number
+}
+
+function keyframesOfVisit(course: Course, { leaves, arrives, fades }: Timetable): Keyframe[] {
+  const duration = fades + lingerMillis
+  const [start = { x: 0, y: 0 }] = course.points
+  const hidden: Keyframe = { transform: at(start), opacity: 0 }
+  const sunk = sunkAt(course.points.at(-1) ?? start)
+  return [
+    { ...hidden, offset: 0 },
+    { ...hidden, offset: leaves / duration },
+    ...keyframesAlong(course).map((each) => ({
+      ...each,
+      offset: (leaves + (each.offset ?? 0) * (arrives - leaves)) / duration,
+    })),
+    { ...sunk, offset: fades / duration },
+    { ...sunk, offset: 1 },
+  ]
+}
+
+/** One request's element. It travels, waits as a ring if it has no outcome yet, and ends. A visit is all that in one. */
 class Dot {
-  readonly element = document.createElement("div")
+  readonly element: HTMLElement
   /** The request as it was last reported. */
   journey: Journey
-  #phase: "travelling" | "waiting" | "ending" = "travelling"
+  #phase: "travelling" | "visiting" | "waiting" | "ending" | "removed" = "travelling"
   #course: Course
   /** It is kept, because `getAnimations` would make the browser compute styles at once. */
   #animation: Animation | undefined
+  #timetable: Timetable = { leaves: 0, arrives: 0, fades: 0 }
+  readonly #createdAt = performance.now()
   readonly #onRemoved: () => void
 
-  constructor(journey: Journey, course: Course, onRemoved: () => void) {
+  constructor(element: HTMLElement, journey: Journey, course: Course, onRemoved: () => void) {
+    this.element = element
     this.journey = journey
     this.#course = course
     this.#onRemoved = onRemoved
-    this.element.className = "request-dot"
     this.element.dataset["source"] = journey.source
     this.element.dataset["end"] = course.end
   }
@@ -51,12 +83,19 @@ class Dot {
   travel(delay: number): void {
     const length = distancesAlong(this.#course.points).at(-1) ?? 0
     const duration = Math.min(travelMillis.max, Math.max(travelMillis.min, length / pixelsPerMilli))
-    this.#animate(keyframesAlong(this.#course), { duration, delay }, () => this.#settle())
+    this.#timetable = { leaves: delay, arrives: delay + duration, fades: delay + duration + endMillis.served }
+    if (this.journey.outcome === "served") this.#visit()
+    else this.#animate(keyframesAlong(this.#course), { duration, delay }, () => this.#settle())
+  }
+
+  get hasFaded(): boolean {
+    return this.#phase === "visiting" && performance.now() - this.#createdAt > this.#timetable.fades
   }
 
   update(journey: Journey): void {
     this.journey = journey
     if (this.#phase === "waiting" && journey.outcome !== "waiting") this.#settle()
+    else if (this.#phase === "travelling" && journey.outcome === "served") this.#visit()
   }
 
   /** Follows the cards to their new places. */
@@ -67,13 +106,17 @@ class Dot {
     if (course?.end !== this.#course.end) return this.remove()
     if (JSON.stringify(course.points) === JSON.stringify(this.#course.points)) return
     this.#course = course
-    const keyframes = this.#phase === "waiting" ? [shownAt(this.#queued)] : keyframesAlong(course)
+    const travel = this.#phase === "visiting" ? keyframesOfVisit(course, this.#timetable) : keyframesAlong(course)
+    const keyframes = this.#phase === "waiting" ? [shownAt(this.#queued)] : travel
     if (this.#animation?.effect instanceof KeyframeEffect) this.#animation.effect.setKeyframes(keyframes)
   }
 
   remove(): void {
+    // A finish event may still be queued, by when another dot has the element.
+    if (this.#phase === "removed") return
+    this.#phase = "removed"
     this.#animation?.cancel()
-    this.element.remove()
+    for (const name of ["source", "end", "outcome"]) delete this.element.dataset[name]
     this.#onRemoved()
   }
 
@@ -85,8 +128,17 @@ class Dot {
     return placeInQueue(this.#end, this.journey.id)
   }
 
+  /** Shows the whole way of a served request, or the rest of it. */
+  #visit(): void {
+    this.#phase = "visiting"
+    this.element.dataset["outcome"] = "served"
+    const timing = { duration: this.#timetable.fades + lingerMillis }
+    this.#animate(keyframesOfVisit(this.#course, this.#timetable), timing, () => this.remove())
+  }
+
   /** A served request sinks into its Pod, a lost one becomes a cross, and any other waits as a ring. */
   #settle(): void {
+    if (this.#phase === "removed") return
     const { outcome } = this.journey
     const [end, queued] = [this.#end, this.#queued]
     const from = this.#phase === "waiting" ? queued : end
@@ -107,6 +159,8 @@ class Dot {
   #animate(keyframes: Keyframe[], timing: EffectTiming, onFinish?: () => void): void {
     this.#animation?.cancel()
     this.#animation = this.element.animate(keyframes, { ...timing, fill: "forwards" })
+    // Without a start time, the page would draw further frames to get one from the compositor.
+    this.#animation.startTime = this.#phase === "visiting" ? this.#createdAt : performance.now()
     if (onFinish) this.#animation.addEventListener("finish", onFinish, { once: true })
   }
 }
@@ -117,6 +171,11 @@ export class Dots {
   readonly #dots = new Map<number, Dot>()
   /** The waiting requests whose card has gone. Their outcome must not set out as a new request. */
   readonly #dropped = new Set<number>()
+  /**
+   * The invisible elements of removed dots. Inserting a new one makes the browser check the page's `:has()` rules
+   * again, which takes longer than all else that a dot costs.
+   */
+  readonly #spare: HTMLElement[] = []
 
   constructor(layer: HTMLElement) {
     this.#layer = layer
@@ -133,12 +192,30 @@ export class Dots {
     known?.remove()
     const course = courseOf(layout, journey, outcome === "served")
     if (!course || course.points.length === 0 || this.#dots.size >= dotsMax) return
-    const dot: Dot = new Dot(journey, course, () => this.#dots.get(id) === dot && this.#dots.delete(id))
+    const element = this.#spare.pop() ?? this.#newElement()
+    const dot = new Dot(element, journey, course, () => {
+      this.#dots.delete(id)
+      this.#spare.push(element)
+    })
     const colour = layout.boxes.find((box) => box.id === course.end)?.colour
-    if (colour) dot.element.style.setProperty("--identity", colour)
+    element.style.setProperty("--identity", colour ?? "")
     this.#dots.set(id, dot)
-    this.#layer.append(dot.element)
     dot.travel(delayMillis)
+  }
+
+  #newElement(): HTMLElement {
+    const element = document.createElement("div")
+    element.className = "request-dot"
+    return this.#layer.appendChild(element)
+  }
+
+  has(id: number): boolean {
+    return this.#dots.has(id) || this.#dropped.has(id)
+  }
+
+  /** Removes the dots that can no longer be seen. */
+  sweep(): void {
+    for (const dot of this.#dots.values()) if (dot.hasFaded) dot.remove()
   }
 
   reroute(layout: Layout): void {
@@ -151,5 +228,6 @@ export class Dots {
   clear(): void {
     this.#dropped.clear()
     for (const dot of this.#dots.values()) dot.remove()
+    for (const element of this.#spare.splice(0)) element.remove()
   }
 }

@@ -1,8 +1,9 @@
 import { use, useEffect, useEffectEvent, useRef, type ReactNode } from "react"
 import { ViewportPortal } from "reactflow"
 import type { Itinerary, Journey } from "../../../../worker/protocol/visits.ts"
-import { onJourneys } from "../../../cluster/engine/connection.ts"
+import { onFrame, onJourneys } from "../../../cluster/engine/connection.ts"
 import { world } from "../../../cluster/engine/world.ts"
+import { isResting } from "../../../view-state/presence.ts"
 import { useDirection } from "../direction.ts"
 import type { Layout } from "../layout/layout.ts"
 import { OtherBranchContext } from "../scene.ts"
@@ -10,7 +11,7 @@ import { Dots } from "./dots.ts"
 import { LossMarks } from "./loss-marks.tsx"
 
 /** A frame brings the requests of this long at most, and they start as far apart as they were sent. */
-const spreadMillisMax = 250
+const spreadMillisMax = 500
 
 interface Props {
   readonly layout: Layout
@@ -38,6 +39,8 @@ function DotLayer({ layout, asDrawn }: Props): ReactNode {
     const span = Math.max(1, world.getState().now - since)
     const spread = Math.min(spreadMillisMax, span / 1_000)
     for (const journey of journeys) {
+      // At rest no dot sets out, but one that waits still gets its outcome.
+      if (isResting() && !dots.has(journey.id)) continue
       const itinerary = asDrawn ? asDrawn(journey) : journey
       if (!itinerary) continue
       // On the map, one cross marks where a failure begins. A cross for each request would cover the cards that pass it on.
@@ -54,6 +57,7 @@ function DotLayer({ layout, asDrawn }: Props): ReactNode {
     shown.current = dots
     const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
     const subscriptions = [
+      onFrame(() => dots.sweep()),
       onJourneys((journeys, since) => reducedMotion.matches || show(dots, journeys, since)),
       // The requests on screen do not belong to the moment that a seek has led to, and a level may hide them.
       world.subscribe(({ now, branch, booted, playing, end, policy }, before) => {
