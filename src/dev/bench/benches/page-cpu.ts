@@ -20,7 +20,7 @@ interface Situation extends Pick<Bench, "id" | "title" | "aim" | "slowdownMax"> 
   readonly check?: (page: Page) => Promise<void>
 }
 
-/** Somebody is there, so motion goes on for the next minute. */
+/** The user is there, so motion goes on for the next minute. */
 async function movePointer(page: Page): Promise<void> {
   await page.locator(movingDot).first().waitFor({ state: "attached" })
   await page.waitForTimeout(settleMillis)

@@ -15,7 +15,7 @@ function sceneOf(podCount: number, nodeCount: number, hasEntrance: boolean): Sce
     scenePod([podSpan(0, 60, "Ready", { node: `n${i % nodeCount}` })]),
   )
   const traffic = {
-    ...(hasEntrance && { entrance: { kind: "Service", name: "web", hasRules: true } }),
+    ...(hasEntrance && { entrance: { kind: "Service", name: "web", hasRules: true as const } }),
     perDot: 5,
     ticksPerSecond: 1,
     gaps: [],

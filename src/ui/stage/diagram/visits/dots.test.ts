@@ -13,6 +13,7 @@ const layout = {
   width: 200,
   height: 200,
   boxes: [],
+  folded: new Map(),
   rects: new Map([
     ["users", { x: -20, y: -20, width: 40, height: 20 }],
     ["pods/default/a", { x: -20, y: 100, width: 40, height: 20 }],
