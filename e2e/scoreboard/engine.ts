@@ -1,7 +1,9 @@
 import { assert } from "../../src/core/base/assert.ts"
-import { micros, type Micros } from "../../src/core/base/time.ts"
+import { micros, seconds, type Micros } from "../../src/core/base/time.ts"
 import { PendingRequests, type RunOptions, type OutputListener } from "../../src/ui/cluster/engine/pending-requests.ts"
+import { emptyWorld, merge, type World } from "../../src/ui/cluster/engine/world.ts"
 import { savedOf } from "../../src/worker/fixtures/lesson-attempt.ts"
+import type { DiagramRequest } from "../../src/worker/protocol/diagram.ts"
 import type { EngineHandle, WorkerResponse } from "../../src/worker/protocol/protocol.ts"
 import { Dispatcher } from "../../src/worker/session/dispatcher.ts"
 import type { HeadlessCluster } from "../../src/world/cluster/headless-cluster.ts"
@@ -10,6 +12,9 @@ import type { GoalView } from "../../src/world/scenarios/view.ts"
 /** The page asks for four frames a second during a lesson. */
 const frameMillis = 250
 
+const lookTime = seconds(3)
+
+type DrawnScene = Pick<World, "hosts" | "nodes" | "diagram">
 type Request = Parameters<EngineHandle["send"]>[0]
 
 /**
@@ -20,6 +25,8 @@ export class Engine {
   now = micros(0)
   goals: readonly GoalView[] = []
   #wallMillis = 0
+  #scene: DrawnScene = { hosts: new Map(), nodes: new Map(), diagram: {} }
+  #diagram: DiagramRequest | undefined
   #isPlaying = false
   #failure: Error | undefined
   #awaited: { readonly type: WorkerResponse["type"]; readonly resolve: () => void } | undefined
@@ -36,7 +43,7 @@ export class Engine {
   })
   readonly #handle: EngineHandle = {
     send: (request) => this.#dispatcher.dispatch(request),
-    requestFrame: (watch) => this.#dispatcher.dispatch({ type: "frame", watch }),
+    requestFrame: (watch, diagram) => this.#dispatcher.dispatch({ type: "frame", watch, ...(diagram && { diagram }) }),
     listen: () => () => {},
     close: () => this.#dispatcher.close(),
   }
@@ -55,7 +62,7 @@ export class Engine {
   async nextFrame(): Promise<void> {
     if (this.#isPlaying) this.#wallMillis += frameMillis
     else this.#handle.send({ type: "pace", playing: true, speed: 1 })
-    this.#handle.requestFrame([])
+    this.#handle.requestFrame([], this.#diagram)
     await this.#response("frame")
     // The worker's run loop needs a turn of the event loop to start.
     await new Promise(setImmediate)
@@ -65,6 +72,14 @@ export class Engine {
   async wait(time: Micros, isOver = (): boolean => false): Promise<void> {
     const end = this.now + time
     while (this.now < end && !isOver()) await this.nextFrame()
+  }
+
+  /** What the diagram would draw, once requests have had time to fail. */
+  async look(request: DiagramRequest): Promise<DrawnScene> {
+    this.#diagram = request
+    await this.wait(lookTime)
+    const { hosts, nodes, diagram } = this.#scene
+    return { hosts, nodes, diagram }
   }
 
   /** Starts a command. Returns a function that presses Ctrl-C. */
@@ -91,6 +106,7 @@ export class Engine {
     const { type } = response
     if (type === "frame") {
       this.now = response.now
+      this.#scene = merge({ ...emptyWorld, ...this.#scene }, response, new Set())
       this.#isPlaying = response.playing
       this.goals = response.scenarioRun?.goals ?? this.goals
     } else if (type === "failed" || type === "refused") {

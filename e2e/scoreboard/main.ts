@@ -56,7 +56,9 @@ for await (const result of score(tasks, chosen)) {
   if (process.stderr.isTTY) process.stderr.write(`${cases.length + skipped.length} of ${chosen.length}\r`)
 }
 
-if (options.json) console.log(JSON.stringify({ seed, size, summary: summarize(cases), cases, skipped }, undefined, 2))
+const withoutPictures = (key: string, value: unknown): unknown => (key === "picture" ? undefined : value)
+if (options.json)
+  console.log(JSON.stringify({ seed, size, summary: summarize(cases), cases, skipped }, withoutPictures, 2))
 else if (options.case === undefined) {
   for (const scored of cases.filter(({ outcome }) => listed.includes(outcome))) console.log(`${caseText(scored)}\n`)
   console.log(`Seed ${seed}: ${cases.length} of ${candidates.length} cases played, and ${skipped.length} skipped.\n`)

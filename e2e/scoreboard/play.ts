@@ -2,12 +2,14 @@
 import { micros, millis, minutes, seconds, type Micros } from "../../src/core/base/time.ts"
 import type { Learner } from "../../src/teaching/lessons/check/learner.ts"
 import { readingTime } from "../../src/teaching/lessons/check/shown-code.ts"
+import type { Picture } from "../../src/ui/stage/diagram/fixtures/picture.ts"
 import type { Message } from "../../src/ui/tools/why/choose-message.ts"
 import type { Action } from "./actions.ts"
 import type { Case } from "./cases.ts"
 import type { Task } from "./course.ts"
 import { Engine } from "./engine.ts"
 import { TaskPage } from "./page.ts"
+import { pictureOf } from "./picture.ts"
 import { byRoute } from "./routes.ts"
 
 /** When the page asks the coach about a command's effects. */
@@ -43,6 +45,8 @@ export interface Played {
   readonly hasPassed: boolean
   readonly shown: Shown | undefined
   readonly transcript: readonly string[]
+  /** What the diagram draws beside the message. */
+  readonly picture: Picture
 }
 
 export async function play(task: Task, learner: Learner, solution: readonly Action[], played: Case): Promise<Played> {
@@ -54,7 +58,8 @@ export async function play(task: Task, learner: Learner, solution: readonly Acti
     const shown = early ?? (await awaitMessage(engine, page))
     const hasPassed = (): boolean => page.goal.state === "passed"
     if (early) await engine.wait(passDelay, hasPassed)
-    return { hasPassed: hasPassed(), shown, transcript: page.transcript }
+    const result = { hasPassed: hasPassed(), shown, transcript: page.transcript }
+    return { ...result, picture: await pictureOf(engine, task, learner.walk) }
   } finally {
     engine.close()
   }

@@ -4,7 +4,7 @@ import { casesOf, type Case } from "./cases.ts"
 import { learnersAtTasks, namesIn, solutionOf, type Task } from "./course.ts"
 import { judge, type Verdict } from "./judge.ts"
 import type { Mistake } from "./mutations/mutation.ts"
-import { play, type Shown } from "./play.ts"
+import { play, type Played, type Shown } from "./play.ts"
 import type { Route } from "./routes.ts"
 
 /** "accepted": the task passed, so the mistake is harmless or the check has a hole. */
@@ -12,7 +12,7 @@ export type Outcome = Verdict | "accepted"
 
 export const outcomes: readonly Outcome[] = ["named", "symptom", "false", "accepted"]
 
-export interface Scored {
+export interface Scored extends Pick<Played, "picture"> {
   readonly id: string
   readonly route: Route
   readonly mistake: Mistake
@@ -50,7 +50,7 @@ async function scoreCase(id: string, task: Task, learner: Learner | undefined): 
   const found = casesOf(task.id, solution, namesIn(learner)).find((each) => each.id === id)
   if (!found) return { id, reason: "the cluster has no such object" }
   const { mistake } = found.mutation
-  const { hasPassed, shown, transcript } = await play(task, learner, solution, found)
+  const { hasPassed, shown, transcript, picture } = await play(task, learner, solution, found)
   const outcome = hasPassed ? "accepted" : judge(shown?.message.claims ?? [], mistake)
-  return { id, route: found.route, mistake, outcome, shown, transcript }
+  return { id, route: found.route, mistake, outcome, shown, transcript, picture }
 }

@@ -82,7 +82,7 @@ export const linesMax = 500
 const linesKept = 4_000
 const marksMax = 2_000
 
-const emptyWorld: World = {
+export const emptyWorld: World = {
   ...noObjects,
   booted: undefined,
   failed: undefined,

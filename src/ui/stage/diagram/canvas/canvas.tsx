@@ -18,7 +18,7 @@ import { usePublishDrawn, type Painted } from "../drawn.ts"
 import { useFocus } from "../../../view-state/diagram-focus.ts"
 import { useHighlight } from "../highlight.ts"
 import { present } from "../layout/content.ts"
-import type { Layout, Subject } from "../layout/layout.ts"
+import { essentialsOf, type Layout, type Subject } from "../layout/layout.ts"
 import { groupId } from "../layout/sheet.ts"
 import { idsNamed, useExistingKeys, useNamedKeys } from "../named.ts"
 import { boundsOf, type Rect, type Size } from "../../../widgets/rect.ts"
@@ -166,7 +166,7 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
     named: [
       ...namedKeys.flatMap(rectsOf),
       ...notes.map(({ rect }) => rect),
-      ...(subject.keptInView ?? []).flatMap(rectsOf),
+      ...essentialsOf(subject, layout).flatMap(rectsOf),
     ],
   })
   const events = useCardEvents({

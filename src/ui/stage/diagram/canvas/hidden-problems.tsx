@@ -3,7 +3,7 @@ import type { ReactNode } from "react"
 import { useViewport } from "reactflow"
 import { useText } from "../../../widgets/text.ts"
 import { isDimmed, useHighlight } from "../highlight.ts"
-import type { Box } from "../layout/sheet.ts"
+import { isFault, type Box } from "../layout/sheet.ts"
 import type { Rect, Size } from "../../../widgets/rect.ts"
 import { outOfView } from "./viewport.ts"
 
@@ -17,9 +17,7 @@ interface Props {
 export function HiddenProblems({ boxes, pane, reveal }: Props): ReactNode {
   const t = useText()
   const dimmed = useHighlight((highlight) => highlight.dimmed)
-  const problems = boxes
-    .filter((box) => box.marks?.some((mark) => mark === "problem" || mark === "cause") && !isDimmed({ dimmed }, box))
-    .map(({ rect }) => rect)
+  const problems = boxes.filter((box) => isFault(box) && !isDimmed({ dimmed }, box)).map(({ rect }) => rect)
   const hidden = outOfView(useViewport(), problems, pane)
   const [next] = hidden
   if (!next) return null

@@ -2,7 +2,6 @@ import type { EtcdView, GraphObject, ObjectGraph, Role } from "../../../../worke
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Appearance } from "../cards/appearance.ts"
-import { isHealthy } from "../cards/machine-cards.ts"
 import type { Block } from "../layout/block.ts"
 import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -47,12 +46,6 @@ export const podServices = (facts: ClusterFacts): readonly string[] =>
   withRole(facts, "service").flatMap(({ object: { key, missing } }) =>
     key === apiServerService || missing ? [] : [key],
   )
-
-/** The machines and objects that have a fault. */
-export const faultyIds = ({ hosts, graph }: ClusterFacts): readonly string[] => [
-  ...hosts.flatMap((host) => (isHealthy(host) ? [] : host.name)),
-  ...graph.objects.flatMap(({ key, problem, missing }) => (problem || missing ? key : [])),
-]
 
 /** Whether a card is kept when its row folds: a step names it, or it has a fault. */
 export const isEssential = ({ named }: ClusterFacts, { key, problem, missing }: GraphObject): boolean =>

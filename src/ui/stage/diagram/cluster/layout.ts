@@ -9,7 +9,7 @@ import { centresIn, hasAreas, placeAreas, regionsOf } from "./areas.ts"
 import { attachmentLinks, placeAttachments } from "./attachment-cards.ts"
 import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
-import { faultyIds, withRole, type ClusterFacts } from "./facts.ts"
+import { withRole, type ClusterFacts } from "./facts.ts"
 import { flowOf, type Flow } from "./flow.ts"
 import { withoutNodes } from "./folds.ts"
 import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
@@ -62,9 +62,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
     key: overview ? "overview" : `cards ${facts.openNode?.name}`,
     scales: foldingScales,
     displayAt: (step, display) => (step >= fold.nodes ? withoutNodes(facts, display) : display),
-    keptInView: facts.openNode
-      ? [`${facts.openNode.name}:disk`, facts.openNode.name]
-      : [...faultyIds(facts), ...visits.sources.map(({ id }) => id)],
+    keptInView: facts.openNode ? [`${facts.openNode.name}:disk`, facts.openNode.name] : [],
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
     draw: (sheet) => drawCluster(sheet, facts),

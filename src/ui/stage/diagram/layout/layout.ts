@@ -2,7 +2,7 @@ import type { Text } from "../../../../messages/format.ts"
 import type { Display } from "../direction.ts"
 import type { Rect, Size } from "../../../widgets/rect.ts"
 import { densities, level, scales, type Scale } from "./density.ts"
-import { groupId, Sheet, type Box, type Memory } from "./sheet.ts"
+import { groupId, isFault, Sheet, type Box, type Memory } from "./sheet.ts"
 import type { Link } from "./wire.ts"
 import { wiringOf, type Wiring } from "./wiring.ts"
 
@@ -27,7 +27,7 @@ export interface Subject {
   readonly fillsPane?: boolean
   /** What it draws at one of the steps of `fold`. */
   readonly displayAt?: (fold: number, display: Display) => Display
-  /** The cards that the camera shows where the view does not fit, the most important first. */
+  /** The cards that matter more than its faults where it does not fit, the most important first. */
   readonly keptInView?: readonly string[]
   /** What the narrator and the Outline say before the cards. */
   readonly summary?: string | undefined
@@ -74,6 +74,13 @@ const noMemory: Memory = new Map()
 export function layOut(subject: Subject, previous: Layout | undefined, viewport: Viewport): Layout {
   const placement = placeBoxes(subject, previous, viewport)
   return { ...placement, ...wiringOf(placement, previous?.routing) }
+}
+
+/** What the camera shows of a view that does not fit, after what a lesson names: its own choice, its faults, its visitors. */
+export function essentialsOf({ keptInView = [] }: Subject, { boxes, fits }: Layout): readonly string[] {
+  if (fits) return keptInView
+  const faults = boxes.filter(isFault).map(({ id, subject }) => subject ?? id)
+  return [...keptInView, ...faults, ...boxes.flatMap(({ id, frame }) => (frame === "pill" ? id : []))]
 }
 
 /** The height of the pane in which a view would leave nothing out. */

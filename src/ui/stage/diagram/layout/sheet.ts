@@ -44,6 +44,10 @@ export interface SheetOptions {
 
 export const groupId = (subject: string): string => `group:${subject}`
 
+/** A card with a problem, or the frame of a machine that has failed. */
+export const isFault = ({ marks = [], subject }: Box): boolean =>
+  marks.some((mark) => mark === "problem" || mark === "cause" || (mark === "alert" && subject !== undefined))
+
 const unusedMax = 36
 const stripeWidth = 3
 /** A heading always shows the button of its menu, and that which closes it. */

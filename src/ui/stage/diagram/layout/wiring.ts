@@ -5,6 +5,7 @@ import { routesOf, type Route } from "../../../widgets/wires/router.ts"
 import type { Connection, Terrain } from "../../../widgets/wires/terrain.ts"
 import type { Box } from "./sheet.ts"
 import { textWidth } from "./text-width.ts"
+import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
 import { labelSize, type Link, type Wire } from "./wire.ts"
 
 /** What the router was asked, and its answer. It keeps its identity while no card moves and no link changes its ends. */
@@ -25,8 +26,29 @@ interface Placed extends Size {
   readonly links: readonly Link[]
 }
 
+/** What a box covers. A heading has no frame, so a wire may pass between its text and its buttons. */
+export function inkOf({ rect, frame, lines, lead, padding, isCentred }: Box): readonly Rect[] {
+  if (lines.length === 0) return []
+  const isSpread = lines.some(({ phrases }) => phrases.some(({ align }) => align))
+  if (frame !== "none" || isSpread) return [rect]
+  const width =
+    (lead ? spanWidth(lead) + phraseGap : 0) +
+    Math.max(...lines.map(({ indent, phrases }) => indent + rowWidth(phrases)))
+  const height = Math.max(
+    lead ? spanWidth(lead) : 0,
+    lines.reduce((sum, line) => sum + line.height, 0),
+  )
+  const text = {
+    x: rect.x + (isCentred ? Math.floor((rect.width - width) / 2) : 0),
+    y: rect.y + Math.floor((rect.height - height) / 2),
+    width,
+    height,
+  }
+  return padding.right > 0 ? [text, { ...rect, x: rect.x + rect.width - padding.right, width: padding.right }] : [text]
+}
+
 function terrainOf({ boxes, rects, width, height }: Placed): Terrain {
-  const cards = boxes.filter(({ lines }) => lines.length > 0).map(({ rect }) => rect)
+  const cards = boxes.flatMap(inkOf)
   // The squares of a large cluster's Pods are painted, and have no boxes.
   const painted = [...rects].flatMap(([id, rect]) => (id.startsWith("grid:") ? rect : []))
   const frames = boxes.filter(({ subject }) => subject !== undefined).map(({ rect }) => rect)

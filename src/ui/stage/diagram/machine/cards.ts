@@ -6,6 +6,7 @@ import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import { cautionRow, detailRow, problemRow } from "../cards/object-card.ts"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Mark, Row } from "../layout/content.ts"
+import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { processCondition, processLook } from "../process-status.ts"
 import { sentences } from "../scene.ts"
@@ -89,7 +90,7 @@ export function processCard(sheet: Sheet, host: HostView, process: MachineProces
     ),
     rows: [
       row(phrase(kind), title, atEnd(phrase(look, summary))),
-      ...lines.map((line) => lineRow(sheet, line)),
+      ...(sheet.fold < fold.extras ? lines.map((line) => lineRow(sheet, line)) : []),
       isDisabled ? detailRow(sheet, t("inside>disabled")) : [],
       problemRow(sheet, causeIn(error)),
     ],
@@ -124,7 +125,7 @@ export function fileCard(sheet: Sheet, host: string, file: MachineFile, isOfKern
     rows: [
       row(phrase(text(path.slice(0, nameAt), "reference", density.small))),
       row(phrase(icon(type === "directory" ? "disk" : "file", 14), text(name, "name", density.body))),
-      ...lines.map((line) => lineRow(sheet, line)),
+      ...(sheet.fold < fold.pods ? lines.map((line) => lineRow(sheet, line)) : []),
       detailRow(sheet, absence),
       problemRow(sheet, fault),
       caution === "" ? [] : cautionRow(sheet, caution),

@@ -5,7 +5,7 @@ import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import { isHealthy, machineFault, machineMarks } from "../cards/machine-cards.ts"
 import { column, type Area } from "../layout/arrange.ts"
 import { atEnd, icon, phrase, row, text, type Card, type Phrase } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { rowWidth } from "../layout/typeset.ts"
@@ -51,6 +51,8 @@ export const machineSubject = (machines: readonly DrawnMachine[], hasChooser: bo
     ),
   ),
   comfortableWidth: () => 720,
+  // The settings of the processes go first, and then those of the files.
+  scales: foldingScales.filter((scale) => (scale.fold ?? 0) <= fold.pods),
   draw(sheet) {
     const { margin } = sheet.density
     const width = Math.min(widthMax, sheet.pane.width)
@@ -246,6 +248,7 @@ function placeInRows(sheet: Sheet, host: HostView, parts: readonly Cards[], area
     sheet.place(headings.memory, inside(memory, area.y + padding), host.name).height,
     hasFiles ? sheet.place(headings.disk, inside(disk, area.y + padding), diskId(host.name)).height : 0,
   )
+  const gap = sheet.density.level < level.packed ? partGap : partGap / 2
   let y = area.y + padding + headingHeight + cardGap
   for (const { processes, files } of parts) {
     const height = column(sheet, files, inside(disk, y), cardGap, diskId(host.name))
@@ -253,9 +256,9 @@ function placeInRows(sheet: Sheet, host: HostView, parts: readonly Cards[], area
     const processHeight = only
       ? sheet.place(only, { ...inside(memory, y), height }, host.name).height
       : column(sheet, processes, inside(memory, y), cardGap, host.name)
-    y += Math.max(height, processHeight) + partGap
+    y += Math.max(height, processHeight) + gap
   }
-  const frame = { y: area.y, height: y - partGap + padding - area.y }
+  const frame = { y: area.y, height: y - gap + padding - area.y }
   placeMemoryFrame(sheet, host, { ...memory, ...frame })
   if (hasFiles) sheet.group(diskId(host.name), { ...disk, ...frame }, { frame: "group" })
   return frame.y + frame.height

@@ -38,12 +38,7 @@ export function mapSubject(model: MapModel): Subject {
       graph.nodes.length +
       graph.links.length +
       [...insides.values()].reduce((sum, { objects }) => sum + objects.length, 0),
-    keptInView: present(
-      facts.openPod?.object.key,
-      opened,
-      cause && (nodeOf.get(cause.key) ?? cause.key),
-      ...facts.visits.sources.map(({ id }) => id),
-    ),
+    keptInView: present(facts.openPod?.object.key, opened, cause && (nodeOf.get(cause.key) ?? cause.key)),
     draw: (sheet) => drawMap(sheet, model),
   }
 }
