@@ -54,7 +54,13 @@ describe("a path", () => {
   test("opens on the gate that has stopped it, with the values that disagree and what to change", () => {
     render(<PathFigure path={{ tracks: [stopped] }} />)
     expect([sentence(), textsAt(".path-sentence code")]).toEqual(["No Pod has app=wbe.", ["app=wbe"]])
-    expect(textsAt("li")).toEqual(["Name: passed", "Ready Pods: stopped, none", "Port: not reached"])
+    expect(textsAt(".path-name")).toEqual(["Name", "Ready Pods", "Port"])
+    expect(textsAt("li .path-spoken, .path-word")).toEqual([
+      "Name: passed",
+      "Ready Pods: stopped,",
+      "none",
+      "Port: not reached",
+    ])
     expect(attributes("button", "aria-pressed")).toEqual(["false", "true"])
     expect(textsAt(".path-title")).toEqual(["Service web", "Pod web-1"])
     expect(textsAt(".path-row")).toEqual([
@@ -75,11 +81,10 @@ describe("a path", () => {
   test("lines up the gates of its tracks, and marks the one that has stopped @medium", async () => {
     render(<PathFigure path={{ tracks: [served, stopped] }} />)
     expect(textsAt(".path-names > span")).toEqual(["Name", "Service", "Ready Pods", "Port"])
-    expect(attributes(".path-names > span", "data-side")).toEqual(["start", "start", "end", "end"])
     const places = screen
       .getAllByRole("listitem")
-      .map(({ style }) => `${style.gridColumn}/${style.getPropertyValue("--span")}`)
-    expect(places).toEqual(["1/0.5", "2/1", "4/2", "1/0.5", "3/2", "4/1"])
+      .map(({ style }) => `${style.getPropertyValue("--from")}-${style.getPropertyValue("--middle")}`)
+    expect(places).toEqual(["1-2", "2-4", "4-8", "1-2", "2-6", "6-8"])
     const shown = () => textsAt("[data-marked] .path-label, .path-names > [data-shown]")
     expect(shown()).toEqual(["Ready Pods", "web"])
     await choose("Service: passed")
@@ -110,16 +115,6 @@ describe("a path", () => {
   test("marks a stop that may not happen on another cluster", () => {
     render(<PathFigure path={{ tracks: [track("web", gate("name", "stopped", { isSuspect: true }))] }} />)
     expect(attributes("section, li", "data-doubtful")).toEqual(["true", "true"])
-  })
-
-  test.each([
-    [4, "low"],
-    [5, "medium"],
-    [6, "high"],
-  ])("with %i gates of a lesson has %s crowding", (length, crowding) => {
-    const gates = Array.from({ length }, (_, i) => gate(`lesson:${i}`, "passed"))
-    render(<PathFigure path={{ tracks: [{ ...track("web", ...gates), subject: "lesson" }] }} />)
-    expect(attributes(".path-tracks", "data-crowding")).toEqual([crowding])
   })
 })
 

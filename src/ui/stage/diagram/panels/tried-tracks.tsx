@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from "react"
 import { sentencesText } from "../../../../messages/path-text.ts"
-import { focusOf, leadingTrack, type GateName, type Track } from "../../../../worker/protocol/path.ts"
+import { leadingTrack, type GateName, type Track } from "../../../../worker/protocol/path.ts"
 import { EvidenceCards } from "../../../widgets/path/evidence-cards.tsx"
 import { Tracks } from "../../../widgets/path/tracks.tsx"
 
@@ -18,16 +18,14 @@ export function TriedTracks({ tracks }: { readonly tracks: readonly Track[] }): 
   const chosenTrack = tracks.find(({ id }) => id === choice?.track)
   const chosen = chosenTrack?.gates.find(({ name, state }) => name === choice?.gate && state !== "unreached")
   const track = (chosen && chosenTrack) ?? leadingTrack({ tracks })
-  const focus = track && focusOf(track)
-  if (!track || !focus) return null
-  // A copy names its column without looking chosen.
-  const gate = chosen ?? { ...focus }
+  if (!track) return null
   return (
     <div className="path" dir="ltr" data-testid="tried-tracks">
       {[...new Set(tracks.map(({ subject }) => subject))].map((subject) => (
         <Tracks
           key={subject}
-          {...{ subject, track, gate }}
+          {...{ subject, track }}
+          gate={chosen}
           tracks={tracks.filter((each) => each.subject === subject)}
           isMarked={chosen !== undefined}
           onChoose={({ id }, each) => setChoice(each === chosen ? undefined : { track: id, gate: each.name })}

@@ -1,0 +1,36 @@
+// The room that tracks need to run from left to right. With less, the style sheet turns them vertical.
+import { gateText, wordsText } from "../../../messages/path-text.ts"
+import type { Gate, GateName, Track } from "../../../worker/protocol/path.ts"
+import { labelWidth } from "../run-chart/labels.ts"
+
+const gap = 8
+/** An IP address fits, and so does "kubernetes-admin". A longer word under a gate that was passed is shortened if the track has no room to spare. */
+const passedWordWidthMax = 108
+/** The word of a stop is in a heavier weight. */
+const boldFactor = 1.06
+
+const isEnd = ({ state }: Gate): boolean => state === "stopped" || state === "waiting"
+const wordWidth = ({ word }: Gate): number => (word ? labelWidth(wordsText(word)) : 0)
+export const sumOf = (widths: readonly number[]): number => widths.reduce((sum, width) => sum + width, 0)
+
+/** The least width of each gate's column, in pixels. A name may wrap between its words. */
+export function columnWidths(columns: readonly GateName[], tracks: readonly Track[]): readonly number[] {
+  const gates = tracks.flatMap((track) => track.gates)
+  const widths = columns.map((name) => {
+    const nameWords = gateText({ name }).split(" ").map(labelWidth)
+    const passed = gates.filter((gate) => gate.name === name && !isEnd(gate))
+    return (
+      Math.ceil(Math.max(...nameWords, ...passed.map((gate) => Math.min(wordWidth(gate), passedWordWidthMax)))) + gap
+    )
+  })
+  // The word of a stop also has the room under the gates after it, up to the next one that has a word.
+  for (const track of tracks)
+    for (const [i, gate] of track.gates.entries()) {
+      if (!isEnd(gate)) continue
+      const column = columns.indexOf(gate.name)
+      const next = track.gates.slice(i + 1).find(({ word }) => word)
+      const room = sumOf(widths.slice(column, next && columns.indexOf(next.name)))
+      widths[column] = (widths[column] ?? 0) + Math.max(0, Math.ceil(wordWidth(gate) * boldFactor) - room)
+    }
+  return widths
+}
