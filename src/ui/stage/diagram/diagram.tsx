@@ -7,6 +7,7 @@ import { OrphanedNodes } from "../machines/orphaned-nodes.tsx"
 import { Caption } from "./caption.tsx"
 import { trackCaptions } from "./captions.ts"
 import { ClusterView } from "./cluster/cluster-view.tsx"
+import { Enlarged } from "./enlarged.tsx"
 import { useFocus } from "../../view-state/diagram-focus.ts"
 import { trackPlacement } from "./placement.ts"
 import { useDiagramRequest, useFirstHeartbeatMark, useIsLarge } from "./request.ts"
@@ -59,6 +60,9 @@ const messageViews: readonly DiagramView[] = ["cluster", "control-plane", "seque
 const countingViews: readonly DiagramView[] = ["cluster", "application", "history"]
 /** These leave no room for a lesson's panels. */
 const wideViews: readonly DiagramView[] = ["history", "sequence", "network", "path"]
+
+/** These are one canvas, which enlarges itself in presentation mode. */
+const canvasViews: readonly DiagramView[] = ["cluster", "application", "pod", "machine"]
 
 /** The toolbar, the selected view, a lesson's panels and the caption. */
 export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }) {
@@ -130,7 +134,14 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
               ) : isPair && view !== "history" ? (
                 <SideBySide view={View} />
               ) : (
-                hasCluster && <View />
+                hasCluster &&
+                (canvasViews.includes(view) ? (
+                  <View />
+                ) : (
+                  <Enlarged>
+                    <View />
+                  </Enlarged>
+                ))
               )}
             </KnowledgeGate>
           </Boundary>

@@ -1,5 +1,6 @@
 import { useState, type PointerEvent } from "react"
 import type { Interval } from "../../../worker/protocol/history.ts"
+import { pointerXIn } from "../zoom.ts"
 import type { TimeScale } from "./scale.ts"
 
 export interface TimeHandlers {
@@ -26,7 +27,7 @@ export function zoomAround({ from, until }: Interval, at: number): Interval {
 export function useTimePointer(scale: TimeScale, { onTime, onZoom }: TimeHandlers): TimePointer {
   const [drag, setDrag] = useState<{ readonly start: number; readonly end: number }>()
   if (!onTime && !onZoom) return { selection: undefined, handlers: {} }
-  const xOf = ({ clientX, currentTarget }: PointerEvent): number => clientX - currentTarget.getBoundingClientRect().left
+  const xOf = ({ clientX, currentTarget }: PointerEvent): number => pointerXIn(currentTarget, clientX)
   const width = drag ? Math.abs(drag.end - drag.start) : 0
   const selection = drag && onZoom && width >= dragPixelsMin ? { x: Math.min(drag.start, drag.end), width } : undefined
   return {

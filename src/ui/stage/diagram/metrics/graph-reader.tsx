@@ -5,6 +5,7 @@ import type { Cursor } from "../../../widgets/figure/cursor.ts"
 import { FigureReader } from "../../../widgets/figure/figure-reader.tsx"
 import type { Anchor } from "../../../widgets/figure/readout-box.tsx"
 import { figureText } from "../../../widgets/figure/text.ts"
+import { zoomOf } from "../../../widgets/zoom.ts"
 import { describeGraph, type DrawnGraph } from "./describe-graph.ts"
 import { Readout, readoutText, type Reading } from "./readout.tsx"
 import { timeText } from "../../../cluster/engine/time-text.ts"
@@ -58,7 +59,7 @@ export function GraphReader({ name, graph, axis, marks, plot, rewoundTo, onIndex
 export function anchorOn(plot: uPlot | undefined, at: Micros | undefined): Anchor | undefined {
   if (!plot || at === undefined) return undefined
   const { x, bottom } = plot.over.getBoundingClientRect()
-  return { x: x + plot.valToPos(at, "x"), y: bottom }
+  return { x: x + plot.valToPos(at, "x") * zoomOf(plot.over), y: bottom }
 }
 
 /** Puts the plot's own cursor where the mouse would, and fades the series that are not read. */
