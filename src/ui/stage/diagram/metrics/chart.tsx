@@ -3,6 +3,7 @@ import type uPlot from "uplot"
 import type { Graph, TimeAxis } from "../../../../worker/protocol/metrics.ts"
 import { rewindTo } from "../../../tools/actions/scrub.ts"
 import { createPlot } from "../../../widgets/plot.ts"
+import { pointerXIn } from "../../../widgets/zoom.ts"
 import { anchorOn, GraphReader } from "./graph-reader.tsx"
 import { colourOf, dashOf, plotOptions, type Mark } from "./plot-options.ts"
 import { releaseLetter } from "./release-letter.ts"
@@ -36,7 +37,7 @@ export function Chart({ name, graph, axis, marks }: Props): ReactNode {
   const create = useEffectEvent((element: HTMLElement): uPlot => {
     const options = plotOptions(graph, drawn, (chart) => setHovered(hoveredIndex(chart)))
     const chart = createPlot(element, options, dataOf(graph, axis))
-    chart.over.addEventListener("click", ({ offsetX }) => onClick(chart.posToIdx(offsetX)))
+    chart.over.addEventListener("click", ({ clientX }) => onClick(chart.posToIdx(pointerXIn(chart.over, clientX))))
     return chart
   })
   // uPlot fixes the number and style of its lines when it is created.
@@ -57,7 +58,7 @@ export function Chart({ name, graph, axis, marks }: Props): ReactNode {
       <div
         ref={box}
         aria-hidden="true"
-        className={`absolute inset-0 overflow-hidden ${canRewind ? "[&_.u-over]:cursor-pointer" : ""}`}
+        className={`absolute inset-0 isolate overflow-hidden [&_.u-cursor-x]:-z-1 ${canRewind ? "[&_.u-over]:cursor-pointer" : ""}`}
       />
       <GraphReader
         name={name}

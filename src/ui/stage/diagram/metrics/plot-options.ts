@@ -2,6 +2,7 @@ import type uPlot from "uplot"
 import { micros, seconds, type Micros } from "../../../../core/base/time.ts"
 import type { Graph, GraphUnit, TimeAxis } from "../../../../worker/protocol/metrics.ts"
 import { plotFont, themeColour, themedAxis, type PlotOptions } from "../../../widgets/plot.ts"
+import { zoomOf } from "../../../widgets/zoom.ts"
 import { valueRange, valueText } from "./units.ts"
 import { timeText } from "../../../cluster/engine/time-text.ts"
 
@@ -52,7 +53,13 @@ export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: u
   return {
     padding: [8, 20, 0, 0],
     legend: { show: false },
-    cursor: { y: false, drag: { x: false, y: false }, points: { size: 6 }, sync: { key: "metrics" } },
+    cursor: {
+      bind: { mousemove: inPlotPixels },
+      y: false,
+      drag: { x: false, y: false },
+      points: { size: 6 },
+      sync: { key: "metrics" },
+    },
     scales: {
       x: { time: false, range: () => [drawn().axis.from, drawn().axis.until] },
       y: { range: (_, min: number | null, max: number | null) => valueRange(unit, min ?? 0, max ?? 0) },
@@ -79,6 +86,15 @@ export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: u
   }
 }
 
+/** uPlot takes the screen's pixels for its own, which they are not in presentation mode. */
+const inPlotPixels: uPlot.Cursor.MouseListenerFactory = (_, target, handler) => (event) => {
+  if (event.target !== target) return null
+  const { left, top } = target.getBoundingClientRect()
+  const zoom = zoomOf(target)
+  const [clientX, clientY] = [left + (event.clientX - left) / zoom, top + (event.clientY - top) / zoom]
+  return handler(new MouseEvent(event.type, { clientX, clientY }))
+}
+
 function tickText(value: number, unit: GraphUnit): string {
   if (unit === "ratio" && value > 1) return ""
   return value === 0 ? "0" : valueText(value, unit)
@@ -102,6 +118,14 @@ function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
   ctx.save()
   Object.assign(ctx, { font: plotFont(fontPixels * ratio), textAlign: "center", textBaseline: "middle" })
   for (const { at, colour } of marks) drawLine(xOf(at), colour, 1)
+  if (rewoundTo !== undefined && rewoundTo <= axis.until) {
+    const x = Math.max(bbox.left, xOf(rewoundTo))
+    Object.assign(ctx, { globalAlpha: 0.6, fillStyle: themeColour("canvas") })
+    ctx.fillRect(x, 0, ctx.canvas.width - x, bbox.top + bbox.height + 2 * ratio)
+    ctx.globalAlpha = 1
+    drawLine(x, "accent", 2)
+  }
+  // The labels come last, so that no line crosses them.
   const diameter = 16 * ratio
   let last = { x: -Infinity, row: 0 }
   for (const { at, label, colour } of marks) {
@@ -115,13 +139,6 @@ function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
     ctx.fill()
     ctx.fillStyle = themeColour("canvas")
     ctx.fillText(label, last.x, y + ratio)
-  }
-  if (rewoundTo !== undefined && rewoundTo <= axis.until) {
-    const x = Math.max(bbox.left, xOf(rewoundTo))
-    Object.assign(ctx, { globalAlpha: 0.6, fillStyle: themeColour("canvas") })
-    ctx.fillRect(x, 0, ctx.canvas.width - x, bbox.top + bbox.height + 2 * ratio)
-    ctx.globalAlpha = 1
-    drawLine(x, "accent", 2)
   }
   ctx.restore()
 }
