@@ -13,4 +13,5 @@ export type {
   PlotRow,
   RequestsRow,
 } from "../../world/figures/contract.ts"
+export { versionIndexOf } from "../../world/figures/version-index.ts"
 export { looksAlike } from "../../world/figures/look-alike.ts"

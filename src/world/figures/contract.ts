@@ -55,6 +55,8 @@ export interface FigureLane {
 export interface FigureSpan extends Pick<StateSpan, "from" | "until" | "state" | "look"> {
   /** Set for a ready Pod, if its row has Pods of several templates. */
   readonly age?: "old" | "new"
+  /** The `versionIndex` of a ready Pod, unless its `age` implies it. Read it with `versionIndexOf`. */
+  readonly versionIndex?: number
 }
 
 export type PlotLine = Omit<HistoryPlot, "unit">

@@ -62,6 +62,18 @@ test("a Pod that is replaced under its name is old, and then new", () => {
   ])
 })
 
+test("a version's index is stored only if its age does not imply it", () => {
+  const indicesFrom = (first: number) => {
+    const spans = [0, 1].map((i) => span(10 * i, 10 * i + 10, "Ready", { version: `db:${i}`, versionIndex: first + i }))
+    const [row] = draw(laneWith("db-0", { spans })).rows
+    return row?.type === "lanes" && row.lanes[0]?.spans.map(({ versionIndex }) => versionIndex)
+  }
+  expect([indicesFrom(0), indicesFrom(1)]).toEqual([
+    [undefined, undefined],
+    [1, 2],
+  ])
+})
+
 test("a comparison of workloads has their requests in the given order, and the last one's Pods", () => {
   const traffic = ["new", "other", "old"].map((name) => ({
     name,

@@ -48,7 +48,7 @@ export function drawWorkloads(history: ClusterHistory, { from, until }: Interval
 const statesOnly = (row: LanesRow): LanesRow => ({
   ...row,
   delays: [],
-  lanes: row.lanes.map(({ spans }) => ({ spans: spans.map(({ age: _age, ...span }) => span) })),
+  lanes: row.lanes.map(({ spans }) => ({ spans: spans.map(({ age: _age, versionIndex: _index, ...span }) => span) })),
 })
 
 export const plotLine = ({ unit: _unit, points, ...rest }: HistoryPlot, frame: TimeFrame): PlotLine => ({

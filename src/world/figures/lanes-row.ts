@@ -3,6 +3,7 @@ import type { Delay, HistoryMark, Lane, PodStack } from "../history/contract.ts"
 import { joinAdjacent, overlaps } from "../history/intervals.ts"
 import type { FigureLane, FigureSpan, LanesRow } from "./contract.ts"
 import type { TimeFrame } from "./frame.ts"
+import { versionIndexOf } from "./version-index.ts"
 
 /** The most times of failed requests that a lane keeps. */
 const failedTicksMax = 150
@@ -35,11 +36,16 @@ export function lanesRow(key: string, of: LanesRow["of"], lanes: readonly Lane[]
 
 export const figureSpans = (spans: readonly FigureSpan[], frame: TimeFrame): readonly FigureSpan[] =>
   joinAdjacent(
-    frame.intervals(
-      spans.map(({ from, until, state, look, age }) => ({ from, until, state, look, ...(age && { age }) })),
-    ),
-    (a, b) => a.state === b.state && a.look === b.look && a.age === b.age,
+    frame.intervals(spans.map(storedSpan)),
+    (a, b) => a.state === b.state && a.look === b.look && a.age === b.age && a.versionIndex === b.versionIndex,
   )
+
+function storedSpan(span: FigureSpan): FigureSpan {
+  const { from, until, state, look, age } = span
+  const stored = { from, until, state, look, ...(age && { age }) }
+  const versionIndex = versionIndexOf(span)
+  return versionIndex === undefined || versionIndex === versionIndexOf(stored) ? stored : { ...stored, versionIndex }
+}
 
 function figureLane(lane: Lane, newest: string | undefined, frame: TimeFrame): FigureLane {
   const spans = workingSpans(lane).map((span): FigureSpan =>
@@ -94,7 +100,7 @@ function longestDelays(delays: readonly Delay[]): readonly Delay[] {
 /** A folded history has only counts of a large workload. Each lane then stands for a place in the stack. */
 export function lanesOfStack({ steps }: PodStack, frame: TimeFrame): readonly FigureLane[] {
   const columns = steps.map(({ from, until, counts }) =>
-    counts.flatMap(({ state, look, count }) => Array.from({ length: count }, () => ({ from, until, state, look }))),
+    counts.flatMap(({ count, ...kind }) => Array.from({ length: count }, () => ({ from, until, ...kind }))),
   )
   return Array.from({ length: Math.max(0, ...columns.map(({ length }) => length)) }, (_, place) => ({
     spans: figureSpans(

@@ -56,6 +56,8 @@ export interface StateSpan extends Interval {
   readonly node?: string
   /** Set if its workload has Pods of several templates: its image, or else "old" or "new". */
   readonly version?: string
+  /** Set with `version`: its place among all the versions that its workload has had, from 0. */
+  readonly versionIndex?: number
   readonly cause?: HistoryCause
 }
 
@@ -121,7 +123,7 @@ export interface HistoryPlot {
 export interface PodStack {
   readonly group: string
   readonly steps: readonly (Interval & {
-    readonly counts: readonly { readonly state: string; readonly look: Look; readonly count: number }[]
+    readonly counts: readonly (Pick<StateSpan, "state" | "look" | "versionIndex"> & { readonly count: number })[]
   })[]
 }
 

@@ -68,7 +68,9 @@ function stackOf(group: string, pods: readonly Lane[], window: Interval): PodSta
     const middle = timeOf(i + 0.5)
     const counts = byState.flatMap(([state, own]) => {
       const current = own.filter(({ from, until }) => from <= middle && middle < until)
-      return current[0] ? [{ state, look: current[0].look, count: current.length }] : []
+      if (!current[0]) return []
+      const { look, versionIndex } = current[0]
+      return [{ state, look, count: current.length, ...(versionIndex !== undefined && { versionIndex }) }]
     })
     return { from: timeOf(i), until: timeOf(i + 1), counts }
   })

@@ -144,6 +144,24 @@ describe("versions", () => {
     )
   })
 
+  test.each([
+    [
+      ["web:1", "web:2", "web:3"],
+      [1, 2],
+    ],
+    [
+      ["web:1", "web:2", "web:1"],
+      [1, 0],
+    ],
+    [
+      ["web:1", "web:1", "web:1"],
+      [0, 1],
+    ],
+  ])("keep their place among the images %j after the first has left the window: %j", (images, indices) => {
+    const entries = images.map((image, i) => podAt([0, 5, 40][i] ?? 0, "a", "Ready", { image, template: `${i}` }))
+    expect(lanesOf(entries)[0]?.spans.map(({ versionIndex }) => versionIndex)).toEqual(indices)
+  })
+
   test("ignore templates from before the window, and those of other workloads", () => {
     const other = podAt(0, "b", "Ready", { group: "jobs/default/backup", template: "3" })
     expect(versionsOf([podAt(0, "a", "Ready"), podAt(5, "a", "Ready", { template: "2" }), other])).toEqual([

@@ -32,7 +32,7 @@ export function readLanes(sources: LaneSources): readonly Lane[] {
       // A machine with a Node shares that Node's lane.
       !(key.startsWith("hosts/") && tracks.has(key.replace("hosts/", "nodes/"))),
   )
-  const versions = versionNames(shown, window)
+  const versions = versionsOf([...tracks.values()], window)
   const lanes = shown.map((track) => laneOf(track, sources, versions))
   const startOf = ({ spans }: Lane): number => Math.ceil((spans[0]?.from ?? window.from) - window.from)
   const nodeOf = ({ spans, group }: Lane): string =>
@@ -47,7 +47,7 @@ export function readLanes(sources: LaneSources): readonly Lane[] {
   )
 }
 
-function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string, string>): Lane {
+function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string, Version>): Lane {
   const { key, statuses, marks } = track
   const { window, withoutCauses } = sources
   const type = laneTypes[key.split("/")[0] ?? ""] ?? "workload"
@@ -58,7 +58,7 @@ function laneOf(track: Track, sources: LaneSources, versions: ReadonlyMap<string
       ...span,
       ...(detail && !withoutCauses && { detail }),
       ...(pod?.node && { node: pod.node }),
-      ...(version && { version }),
+      ...version,
     }
   })
   const failures = type === "node" ? failuresOn(name, sources) : podFailures(statuses, sources)
@@ -134,19 +134,29 @@ function routingDelays(statuses: readonly HeldStatus[], { routingSeconds, window
 
 const templateKey = ({ group, template }: PodFacts): string => `${group} ${template}`
 
-/** Names the templates of each workload that has several within the window. */
-function versionNames(tracks: readonly Track[], window: Interval): ReadonlyMap<string, string> {
-  const pods = tracks
-    .flatMap(({ statuses }) => statuses.filter((each) => overlaps(each, window)))
+type Version = Required<Pick<StateSpan, "version" | "versionIndex">>
+
+const imageOf = ({ image }: PodFacts): string => image.replace(/@.*/, "").replace(/.*\//, "")
+
+/** Names and numbers the templates of each workload that has several within the window. */
+function versionsOf(tracks: readonly Track[], window: Interval): ReadonlyMap<string, Version> {
+  const statuses = tracks
+    .flatMap((track) => track.statuses.flatMap(({ pod, from, until }) => (pod ? { pod, from, until } : [])))
     .toSorted((a, b) => a.from - b.from)
-    .flatMap(({ pod }) => pod ?? [])
-  const names = new Map<string, string>()
-  for (const own of groupBy(pods, ({ group }) => group).values()) {
-    const tags = new Map(own.map((pod) => [templateKey(pod), pod.image.replace(/@.*/, "").replace(/.*\//, "")]))
-    if (tags.size < 2) continue
-    const hasOwnImages = new Set(tags.values()).size === tags.size
-    for (const [i, [key, image]] of [...tags].entries())
-      names.set(key, hasOwnImages ? image : i === tags.size - 1 ? "new" : "old")
+  const versions = new Map<string, Version>()
+  for (const own of groupBy(statuses, ({ pod }) => pod.group).values()) {
+    const shown = own.filter((each) => overlaps(each, window))
+    const templates = [...new Map(shown.map(({ pod }) => [templateKey(pod), imageOf(pod)]))]
+    if (templates.length < 2) continue
+    // Images from before the window count too, so that a version keeps its number when the window moves.
+    const images = [...new Set(own.map(({ pod }) => imageOf(pod)))]
+    const hasOwnImages = new Set(templates.map(([, image]) => image)).size === templates.length
+    const oldIndex = images.indexOf(templates[0]?.[1] ?? "")
+    for (const [i, [key, image]] of templates.entries()) {
+      if (hasOwnImages) versions.set(key, { version: image, versionIndex: images.indexOf(image) })
+      else if (i < templates.length - 1) versions.set(key, { version: "old", versionIndex: oldIndex })
+      else versions.set(key, { version: "new", versionIndex: oldIndex + 1 })
+    }
   }
-  return names
+  return versions
 }
