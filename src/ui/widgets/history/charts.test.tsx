@@ -12,6 +12,7 @@ import { planRows } from "../run-chart/row-plan.ts"
 import type { ChartLanes, ChartRow } from "../run-chart/rows.ts"
 import { AxisBadge, RunChart } from "../run-chart/run-chart.tsx"
 import { scaleBetween } from "../run-chart/scale.ts"
+import { versionColour } from "../version-colour.ts"
 import { HistoryChart } from "./history-chart.tsx"
 import { FailedRequests, HistoryLegend } from "./history-legend.tsx"
 import { laneRow } from "./lane-rows.ts"
@@ -189,6 +190,21 @@ describe("a figure's chart", () => {
     expect(attributes("[data-row] text[x='105']", "y")).toEqual(["49", "21"])
   })
 
+  test("colours a ready Pod by its version in the bars and the key, and gives later versions a line on top", () => {
+    const spans = [
+      { ...span(0, 5, "Ready"), age: "old" },
+      { ...span(5, 10, "Error"), versionIndex: 1 },
+      { ...span(10, 15, "Ready"), age: "new" },
+      { ...span(15, 20, "Ready"), age: "new", versionIndex: 2 },
+    ] as const
+    show([lanesRow("pods", [{ spans }])])
+    const colours = (selector: string) =>
+      [...document.querySelectorAll<SVGElement>(selector)].map(({ style }) => style.getPropertyValue("--hue"))
+    const expected = [versionColour(0), "", versionColour(1), versionColour(2)]
+    expect([colours("[data-row] .history-span"), colours(".run-key .history-span")]).toEqual([expected, expected])
+    expect(attributes("[data-row] .history-rim", "data-version")).toEqual(["1", "2"])
+  })
+
   test("has the first run's faint copy under a row that differs", () => {
     const first = { name: "First", run: { actions: [], rows: [lanesRow("pod", [{ spans: [span(0, 100, "Error")] }])] } }
     show([lanesRow("pod", [{ spans: [span(0, 100, "Ready")] }])], { first })
@@ -350,6 +366,14 @@ describe("a history", () => {
   test.each<[Partial<ClusterHistory>, string]>([
     [{ lanes: [pod] }, "Ready | Error | Container restarted"],
     [{ lanes: [node] }, "Powered off"],
+    [
+      {
+        lanes: [0, 1].map((i) =>
+          laneWith(`a${i}`, { spans: [span(0, 5, "Ready", { version: `web:${i}`, versionIndex: i })] }),
+        ),
+      },
+      "Ready (web:0) | Ready (web:1)",
+    ],
     [
       {
         lanes: [laneWith("a", { spans: [span(0, 5, "Terminating"), span(5, 9, "Terminating", { state: "Exited" })] })],

@@ -1,7 +1,13 @@
 import type { ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { failedRequestsText, requestErrorsText, retriesText } from "../../../messages/history-text.ts"
-import { endedRequestCount, failedRequestCount, type ClusterHistory } from "../../../worker/protocol/history.ts"
+import { versionIndexOf } from "../../../worker/protocol/figure.ts"
+import {
+  endedRequestCount,
+  failedRequestCount,
+  type ClusterHistory,
+  type StateSpan,
+} from "../../../worker/protocol/history.ts"
 import {
   Key,
   markSymbol,
@@ -12,6 +18,10 @@ import {
   type KeyEntry,
 } from "../run-chart/row-heading.tsx"
 
+/** Names a span as a stack names its counts. */
+const withVersion = (span: StateSpan): StateSpan =>
+  span.version === undefined ? span : { ...span, state: `${span.state} (${span.version})` }
+
 /** One key for all the rows of a history, which have no headings. */
 export function HistoryLegend({
   history: { lanes, traffic, stacks = [] },
@@ -19,14 +29,16 @@ export function HistoryLegend({
   readonly history: ClusterHistory
 }): ReactNode {
   const states = [
-    ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans : [])),
+    ...lanes.flatMap(({ type, spans }) => (type === "pod" ? spans.map(withVersion) : [])),
     ...lanes.flatMap(({ type, spans }) =>
       type === "node" || type === "service" ? spans.filter(({ look }) => look !== "ready") : [],
     ),
     ...stacks.flatMap(({ steps }) =>
       steps.flatMap(({ from, until, counts }) => counts.map((each) => ({ ...each, from, until }))),
     ),
-  ].map((each) => ({ ...each, state: each.state.replace(/^Ready, | \(.*/, "") }))
+  ].map((each) =>
+    versionIndexOf(each) === undefined ? { ...each, state: each.state.replace(/^Ready, | \(.*/, "") } : each,
+  )
   const failures = new Set(lanes.flatMap((lane) => lane.failures.map(({ failure }) => t(`history>failure>${failure}`))))
   const marks = new Set(lanes.flatMap((lane) => lane.marks.map(({ type }) => type)))
   const entries = [...stateKey(states, true)]
@@ -42,9 +54,11 @@ export function HistoryLegend({
 
 export const Legend = ({ entries }: { readonly entries: readonly KeyEntry[] }): ReactNode => (
   <div aria-hidden="true" className="history-rows">
-    <p className="history run-chart flex flex-wrap gap-x-3 gap-y-0.5">
-      <Key entries={entries} />
-    </p>
+    <div className="history run-chart">
+      <p className="flex flex-wrap gap-x-3 gap-y-0.5" data-pods>
+        <Key entries={entries} />
+      </p>
+    </div>
   </div>
 )
 

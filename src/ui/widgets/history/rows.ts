@@ -93,7 +93,7 @@ function stackPlan({ group, steps: counted }: PodStack, scale: TimeScale, height
     from,
     until,
     total: counts.reduce((sum, { count }) => sum + count, 0),
-    layers: counts.map(({ count, state, look }) => ({ count, span: { from, until, state, look } })),
+    layers: counts.map(({ count, ...kind }) => ({ count, span: { from, until, ...kind } })),
   }))
   const name = group.split("/").at(-1) ?? ""
   const range = { low: 0, high: Math.max(1, ...steps.map(({ total }) => total)) }

@@ -3,22 +3,17 @@ import type { ActionLabel } from "./labels.ts"
 
 export const actionRowHeight = 16
 
-/** A vertical line through the rows, with its text above them. */
-export function ActionLine({
-  action,
-  top,
-  bottom,
-}: {
-  readonly action: ActionLabel
-  readonly top: number
-  readonly bottom: number
-}): ReactNode {
+/** The line of an action, which is one pixel wide. */
+export const actionLine = (x: number, top: number, bottom: number): string => `M${Math.floor(x) - 0.5} ${top}V${bottom}`
+
+/** An action's text above the rows, with the start of its line. */
+export function ActionFlag({ action, top }: { readonly action: ActionLabel; readonly top: number }): ReactNode {
   const { x, text, fullText, row, isLeftOfLine } = action
   const y = top - actionRowHeight * (row + 1)
   return (
     <g>
       <title>{fullText}</title>
-      <path d={`M${Math.floor(x) - 0.5} ${y}V${bottom}`} className="run-action" />
+      <path d={actionLine(x, y, top - 2)} className="run-action" />
       <text x={isLeftOfLine ? x - 5 : x + 4} y={y + 10} textAnchor={isLeftOfLine ? "end" : "start"} fontWeight={500}>
         {text}
       </text>

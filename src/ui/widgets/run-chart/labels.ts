@@ -48,6 +48,16 @@ export interface PlacedLabel {
   readonly text: string
 }
 
+export type Box = Readonly<Record<"x" | "y" | "width" | "height", number>>
+
+/** What a label takes of the bar that it is written in. */
+export const labelBox = ({ x, text }: PlacedLabel, y: number, height: number): Box => ({
+  x: x - 2,
+  y,
+  width: labelWidth(text) + 4,
+  height,
+})
+
 const markRadius = 5
 const padding = 5
 

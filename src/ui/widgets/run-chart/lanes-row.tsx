@@ -1,12 +1,13 @@
 import { useId, type ReactNode } from "react"
 import { translateMessage as t } from "../../../messages/format.ts"
+import { versionIndexOf } from "../../../worker/protocol/figure.ts"
 import type { Interval, MarkType } from "../../../worker/protocol/history.ts"
-import { fitLabel, labelWidth, markPositions, placeLabel, type PlacedLabel } from "./labels.ts"
+import { fitLabel, labelBox, labelWidth, markPositions, placeLabel, type Box, type PlacedLabel } from "./labels.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { Bars } from "./requests-row.tsx"
 import type { ChartDelay, ChartLane, ChartLanes, ChartSpan } from "./rows.ts"
 import { extentOf, type TimeScale } from "./scale.ts"
-import { Hatching, StateBar } from "./state-bar.tsx"
+import { Hatching, StateBar, versionPaint } from "./state-bar.tsx"
 import { timeText } from "./amounts.ts"
 import { delayKey, type PlacedRow, type RowProps } from "./row-plan.ts"
 import { stateText } from "./row-text.ts"
@@ -43,10 +44,36 @@ export function spanLabel(
   return placeLabel(span.labels ?? [text], scale.x(span.from), scale.x(span.until), markPositions(marks, scale.x))
 }
 
+function faultLabel(atFault: Interval | undefined, scale: TimeScale): PlacedLabel | undefined {
+  const { x = 0, width = 0 } = atFault ? extentOf(atFault, scale) : {}
+  const text = t("history>atFault")
+  return width >= faultLabelPixelsMin ? { x: x + width - 8 - labelWidth(text), text } : undefined
+}
+
+export function laneTextBoxes(props: LaneProps): readonly Box[] {
+  const { row, place, scale } = props
+  return (row?.lanes ?? []).flatMap((lane, i) =>
+    [...lane.spans.map((span) => spanLabel(span, lane, props)), faultLabel(lane.atFault, scale)].flatMap((label) =>
+      label ? labelBox(label, (i * place.body) / place.lanes, laneHeight(place)) : [],
+    ),
+  )
+}
+
+export const delaysTopOf = ({ row, place }: LaneProps): number =>
+  place.body + (row?.lanes[0]?.requests ? laneRequestsHeight : 0)
+
+/** The ends of a container's CPU periods. */
+export function Periods({ row, place, scale }: LaneProps): ReactNode {
+  const bottom = place.body + place.delays.length * place.delay + 1 + place.ghost
+  return (
+    row?.periods && <path d={row.periods.map((at) => `M${scale.x(at)} 0V${bottom}`).join("")} className="run-period" />
+  )
+}
+
 /** A bar for each Pod, node or value. */
 export function Lanes({ first, ...props }: LaneProps & RowProps<ChartLanes>): ReactNode {
   const { row, place, scale } = props
-  const delaysTop = place.body + (row?.lanes[0]?.requests ? laneRequestsHeight : 0)
+  const delaysTop = delaysTopOf(props)
   const ghostTop = delaysTop + place.delays.length * place.delay + 1
   const ghostPitch = place.ghost / place.lanes
   return (
@@ -67,23 +94,17 @@ export function Lanes({ first, ...props }: LaneProps & RowProps<ChartLanes>): Re
         {place.ghost > 0 &&
           first?.lanes.map((lane, i) =>
             lane.spans.map((span) => (
-              <g key={`${i} ${span.from}`} data-age={span.age}>
-                <StateBar
-                  {...extentOf(span, scale)}
-                  y={ghostTop + i * ghostPitch}
-                  height={ghostPitch > 4 ? ghostPitch - 1 : ghostPitch}
-                  look={span.look}
-                />
-              </g>
+              <StateBar
+                key={`${i} ${span.from}`}
+                {...extentOf(span, scale)}
+                y={ghostTop + i * ghostPitch}
+                height={ghostPitch > 4 ? ghostPitch - 1 : ghostPitch}
+                look={span.look}
+                version={versionIndexOf(span)}
+              />
             )),
           )}
       </g>
-      {row?.periods && (
-        <path
-          d={row.periods.map((at) => `M${scale.x(at)} -2V${ghostTop + place.ghost}`).join("")}
-          className="run-period"
-        />
-      )}
     </>
   )
 }
@@ -110,19 +131,19 @@ function Lane({ lane, ...props }: LaneProps & { readonly lane: ChartLane }): Rea
         </g>
       )}
       {spans.map((span, i) => (
-        <g key={i} data-age={span.age}>
-          <StateBar
-            {...extentOf(span, scale)}
-            height={height}
-            rx={2}
-            look={span.look}
-            {...(row?.of.startsWith("pod") && { state: span.state })}
-          >
-            <title>
-              {span.title ?? `${row?.of === "interval" ? "" : `${stateText(span)} · `}${lengthText(span, scale)}`}
-            </title>
-          </StateBar>
-        </g>
+        <StateBar
+          key={i}
+          {...extentOf(span, scale)}
+          height={height}
+          rx={2}
+          look={span.look}
+          version={versionIndexOf(span)}
+          {...(row?.of.startsWith("pod") && { state: span.state })}
+        >
+          <title>
+            {span.title ?? `${row?.of === "interval" ? "" : `${stateText(span)} · `}${lengthText(span, scale)}`}
+          </title>
+        </StateBar>
       ))}
       <g pointerEvents="none">
         {lane.name !== undefined && height >= 8 && (
@@ -143,7 +164,7 @@ function Lane({ lane, ...props }: LaneProps & { readonly lane: ChartLane }): Rea
         {place.lanes > 1 && (
           <path d={failedAt.map((at) => `M${scale.x(at) - 1} ${height}h2v-4h-2z`).join("")} data-outcome="failed" />
         )}
-        {atFault && <FaultUnderline {...extentOf(atFault, scale)} bottom={height} />}
+        {atFault && <FaultUnderline atFault={atFault} scale={scale} bottom={height} />}
         {spans.map((span, i) => {
           const label = spanLabel(span, lane, props)
           return (
@@ -155,7 +176,7 @@ function Lane({ lane, ...props }: LaneProps & { readonly lane: ChartLane }): Rea
                 fontSize={height < 16 ? 11 : 12}
                 className="history-span-label"
                 data-look={span.look}
-                data-age={span.age}
+                {...versionPaint(versionIndexOf(span))}
                 data-pod={row?.of.startsWith("pod") || undefined}
               >
                 {label.text}
@@ -181,16 +202,25 @@ function Lane({ lane, ...props }: LaneProps & { readonly lane: ChartLane }): Rea
   )
 }
 
-const FaultUnderline = ({ x, width, bottom }: Readonly<Record<"x" | "width" | "bottom", number>>): ReactNode => (
-  <g className="fill-failed">
-    <rect x={x} y={bottom - 3} width={width} height={4} />
-    {width >= faultLabelPixelsMin && (
-      <text x={x + width - 5} y={bottom - 6} textAnchor="end" fontWeight={600}>
-        {t("history>atFault")}
-      </text>
-    )}
-  </g>
-)
+interface FaultProps {
+  readonly atFault: Interval
+  readonly scale: TimeScale
+  readonly bottom: number
+}
+
+function FaultUnderline({ atFault, scale, bottom }: FaultProps): ReactNode {
+  const label = faultLabel(atFault, scale)
+  return (
+    <g className="fill-failed">
+      <rect {...extentOf(atFault, scale)} y={bottom - 3} height={4} />
+      {label && (
+        <text x={label.x} y={bottom - 6} fontWeight={600}>
+          {label.text}
+        </text>
+      )}
+    </g>
+  )
+}
 
 interface BracketProps {
   readonly delay: ChartDelay

@@ -1,13 +1,13 @@
 import type { ReactNode } from "react"
-import type { PlotLine } from "../../../worker/protocol/figure.ts"
-import { labelWidth, placeLabel } from "./labels.ts"
+import { versionIndexOf, type PlotLine } from "../../../worker/protocol/figure.ts"
+import { labelBox, labelWidth, placeLabel, type Box, type PlacedLabel } from "./labels.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import type { TimeScale } from "./scale.ts"
 import { StateBar } from "./state-bar.tsx"
 import { amountText, verticalScale, type ValueRange } from "./amounts.ts"
 import type { RowProps } from "./row-plan.ts"
 import { stackText, stateText } from "./row-text.ts"
-import type { ChartLanes, ChartPlot } from "./rows.ts"
+import type { ChartLanes, ChartPlot, ChartSpan } from "./rows.ts"
 import { readyCount, stackSteps } from "./stack.ts"
 
 type Vertical = (value: number) => number
@@ -88,42 +88,67 @@ export function Plot({ row, first, place, scale }: RowProps<ChartPlot>): ReactNo
   )
 }
 
-/** The number of Pods in each state, with a line for the first run's ready ones. */
-export function StackedCount({ row, first, place, scale }: RowProps<ChartLanes>): ReactNode {
-  const y = verticalScale(place.range, 3, place.body - 1)
-  const firstSteps = first ? stackSteps(first) : []
-  const firstReady = firstSteps.map((step) => [step.from, readyCount(step)] as const)
+type StackProps = Omit<RowProps<ChartLanes>, "first">
+
+interface StackBar {
+  readonly box: Box
+  readonly span: ChartSpan
+  readonly title: string
+  readonly label: PlacedLabel | undefined
+}
+
+const stackScale = ({ place }: StackProps): Vertical => verticalScale(place.range, 3, place.body - 1)
+
+function stackBars(props: StackProps): readonly StackBar[] {
+  const { row, scale } = props
+  const y = stackScale(props)
+  return (row ? stackSteps(row) : []).flatMap(({ from, until, layers }) =>
+    layers.map(({ span, count }, i) => {
+      const below = layers.slice(0, i).reduce((sum, layer) => sum + layer.count, 0)
+      const [x, end, top] = [scale.x(from), scale.x(until), y(below + count)]
+      const height = y(below) - top
+      const label = height >= layerTextHeightMin ? placeLabel([`${count} ${stateText(span)}`], x, end, []) : undefined
+      return { box: { x, y: top, width: end - x, height }, span, title: stackText(layers), label }
+    }),
+  )
+}
+
+export const stackTextBoxes = (props: StackProps): readonly Box[] =>
+  stackBars(props).flatMap(({ box, label }) =>
+    label ? labelBox(label, box.y + (box.height - layerTextHeightMin) / 2, layerTextHeightMin) : [],
+  )
+
+/** The number of ready Pods in the first run. */
+export function FirstReadyCount(props: RowProps<ChartLanes>): ReactNode {
+  const steps = props.first ? stackSteps(props.first) : []
+  const counts = steps.map((step) => [step.from, readyCount(step)] as const)
+  const end = steps.at(-1)?.until ?? 0
+  return <path d={stepPath([...counts, [end, null]], props.scale, stackScale(props))} data-line="first" />
+}
+
+/** The number of Pods in each state. */
+export function StackedCount(props: StackProps): ReactNode {
+  const { row, place, scale } = props
   // Of marks that would cover each other, one is drawn.
   const marks = new Map(
     row?.lanes
       .flatMap((lane) => lane.marks ?? [])
       .map((mark) => [`${mark.type} ${Math.round(scale.x(mark.at) / 8)}`, mark]),
   )
-  const firstEnd = firstSteps.at(-1)?.until ?? 0
   return (
     <>
-      <ValueAxis range={place.range} unit="" y={y} left={scale.left} right={scale.right} />
-      {row &&
-        stackSteps(row).map(({ from, until, layers }) =>
-          layers.map(({ span, count }, i) => {
-            const below = layers.slice(0, i).reduce((sum, layer) => sum + layer.count, 0)
-            const [x, end, top] = [scale.x(from), scale.x(until), y(below + count)]
-            const height = y(below) - top
-            const label = height >= layerTextHeightMin && placeLabel([`${count} ${stateText(span)}`], x, end, [])
-            return (
-              <g key={`${from} ${i}`} data-age={span.age} shapeRendering="crispEdges">
-                <title>{stackText(layers)}</title>
-                <StateBar x={x} width={end - x} y={top} height={height} look={span.look} />
-                {label && (
-                  <text x={label.x} y={top + height / 2 + 4}>
-                    {label.text}
-                  </text>
-                )}
-              </g>
-            )
-          }),
-        )}
-      <path d={stepPath([...firstReady, [firstEnd, null]], scale, y)} data-line="first" />
+      <ValueAxis range={place.range} unit="" y={stackScale(props)} left={scale.left} right={scale.right} />
+      {stackBars(props).map(({ box, span, title, label }, i) => (
+        <g key={i} shapeRendering="crispEdges">
+          <title>{title}</title>
+          <StateBar {...box} look={span.look} version={versionIndexOf(span)} />
+          {label && (
+            <text x={label.x} y={box.y + box.height / 2 + 4}>
+              {label.text}
+            </text>
+          )}
+        </g>
+      ))}
       {[...marks].map(([key, { at, type }]) => (
         <g key={key} data-mark={type} transform={`translate(${scale.x(at)} ${place.body - 8}) scale(.8)`}>
           <MarkGlyph type={type} />

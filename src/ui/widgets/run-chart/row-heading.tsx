@@ -1,13 +1,20 @@
 import { useLayoutEffect, useRef, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { translateMessage as t } from "../../../messages/format.ts"
-import type { FigureRow, FigureSpan, LanesRow, PlotLine, PlotRow } from "../../../worker/protocol/figure.ts"
+import {
+  versionIndexOf,
+  type FigureRow,
+  type FigureSpan,
+  type LanesRow,
+  type PlotLine,
+  type PlotRow,
+} from "../../../worker/protocol/figure.ts"
 import type { MarkType } from "../../../worker/protocol/history.ts"
 import { MarkGlyph } from "./mark-glyph.tsx"
 import { StateBar } from "./state-bar.tsx"
 import { amountText } from "./amounts.ts"
 import { spanLabel } from "./lanes-row.tsx"
-import type { RowProps } from "./row-plan.ts"
+import { isOfPods, type RowProps } from "./row-plan.ts"
 import { rowTitle, stateText } from "./row-text.ts"
 
 /** A text, and its symbol around the origin. */
@@ -35,7 +42,13 @@ export function RowHeading({ top, firstName, onHeight, ...props }: Props): React
   const hasFirstLine = first && (first.type === "plot" || place.lanes === 0)
   const entries = [...keyOf(props), ...(hasFirstLine ? [[firstName, lineSymbol("first")] as const] : [])]
   return (
-    <p ref={ref} aria-hidden="true" className="run-heading" style={{ top }}>
+    <p
+      ref={ref}
+      aria-hidden="true"
+      className="run-heading"
+      data-pods={isOfPods(place.sample) || undefined}
+      style={{ top }}
+    >
       <strong>{rowTitle(row ?? place.sample)}</strong>
       <Key entries={entries} />
     </p>
@@ -96,7 +109,7 @@ function unnamedStates(props: Omit<RowProps<LanesRow>, "first">): readonly Figur
       isNamed: spanLabel(span, lane, props)?.text === stateText(span),
     })),
   )
-  return [...groupBy(spans, ({ span }) => stateText(span)).values()]
+  return [...groupBy(spans, ({ span }) => `${stateText(span)} ${versionIndexOf(span)}`).values()]
     .filter((own) => !own.some(({ isNamed }) => isNamed))
     .filter((own) => own.some(({ width }) => width >= visiblePixelsMin) || !row?.of.startsWith("pod"))
     .flatMap(([first]) => first?.span ?? [])
@@ -107,14 +120,19 @@ export function stateKey(spans: readonly FigureSpan[], arePods: boolean): readon
   const isStopped = ({ look, state }: FigureSpan): boolean =>
     arePods && look === "terminating" && !state.startsWith("Terminating")
   const nameOf = (span: FigureSpan): string => (isStopped(span) ? t("history>legend>stopped") : stateText(span))
-  return [...groupBy(spans, (span) => `${span.look} ${span.age} ${isStopped(span)}`).values()].map((own) => [
-    [...new Set(own.map(nameOf))].slice(0, namesMax).join(", "),
-    own[0] && (
-      <g data-age={own[0].age}>
-        <StateBar {...swatch} look={own[0].look} {...(arePods && { state: own[0].state })} />
-      </g>
-    ),
-  ])
+  return [...groupBy(spans, (span) => `${span.look} ${versionIndexOf(span)} ${isStopped(span)}`).values()].map(
+    (own) => [
+      [...new Set(own.map(nameOf))].slice(0, namesMax).join(", "),
+      own[0] && (
+        <StateBar
+          {...swatch}
+          look={own[0].look}
+          version={versionIndexOf(own[0])}
+          {...(arePods && { state: own[0].state })}
+        />
+      ),
+    ],
+  )
 }
 
 export const markSymbol = (type: MarkType): ReactNode => (

@@ -43,6 +43,8 @@ const delaysMax = 2
 const delayShareMin = 0.07
 const stretch = { min: 0.3, max: 2 }
 
+export const isOfPods = (row: FigureRow): boolean => row.type === "lanes" && row.of.startsWith("pod")
+
 export const delayKey = ({ type, setting, caption }: ChartDelay): string => (caption ? setting : type)
 
 export function planRows(keys: readonly string[], runs: readonly Drawing[], axis: Interval): readonly RowPlan[] {

@@ -1,9 +1,9 @@
-import { createContext, use, type ReactNode } from "react"
+import { createContext, use, useId, type ReactNode } from "react"
 import { historyActionText } from "../../../messages/history-text.ts"
 import { rowIn, type Drawing, type FigureRow } from "../../../worker/protocol/figure.ts"
 import type { Interval } from "../../../worker/protocol/history.ts"
 import type { RowBox } from "../figure/row-cursor.tsx"
-import { ActionLine, actionRowHeight } from "./action-line.tsx"
+import { ActionFlag, actionLine, actionRowHeight } from "./action-line.tsx"
 import { fitLabel, isUnderBadge, labelWidth, placeActionLabels, type CentredLabel } from "./labels.ts"
 import { Playhead } from "./playhead.tsx"
 import { timeScale, timeTicks, type TimeScale } from "./scale.ts"
@@ -11,11 +11,13 @@ import { useTimePointer } from "./use-time-pointer.ts"
 import { useSize } from "../use-size.ts"
 import { roundTicks, timeText } from "./amounts.ts"
 import { Bins } from "./bins-row.tsx"
-import { Lanes } from "./lanes-row.tsx"
-import { Plot, StackedCount } from "./plot-row.tsx"
+import { Lanes, Periods } from "./lanes-row.tsx"
+import { InPlotArea } from "./in-plot-area.tsx"
+import { outlineOf, plotAreaOf } from "./plot-area.ts"
+import { FirstReadyCount, Plot, StackedCount } from "./plot-row.tsx"
 import { Requests } from "./requests-row.tsx"
 import { RowHeading } from "./row-heading.tsx"
-import { bottomOf, placeRows, type PlacedRow, type RowPlan, type RowProps } from "./row-plan.ts"
+import { bottomOf, isOfPods, placeRows, type PlacedRow, type RowPlan, type RowProps } from "./row-plan.ts"
 import { rowTitle } from "./row-text.ts"
 import { RunReader, type RowHandlers, type RunClock } from "./run-reader.tsx"
 import { useHeadingHeights } from "./use-heading-heights.ts"
@@ -48,6 +50,11 @@ const axisHeight = 16
 /** A badge that a parent draws on the time axis. It is a context so that only the axis renders again when it moves. */
 export const AxisBadge = createContext<CentredLabel | undefined>(undefined)
 
+/** A line that a parent draws over the rows. The chart clips it to its plot area. */
+export const PlotOverlay = createContext<ReactNode>(null)
+
+const Overlay = (): ReactNode => use(PlotOverlay)
+
 /** The heights to which a chart of two runs can shrink and stretch. */
 export function heightRange(rows: readonly RowPlan[]): { readonly minHeight: number; readonly maxHeight: number } {
   const heightAt = (room: number): number => actionRowHeight + bottomOf(placeRows(rows, true, room)) + axisHeight
@@ -78,7 +85,9 @@ export function RunChart(props: Props): ReactNode {
   const topOf = (place: PlacedRow): number => top + place.top + (place.sample.type === "bins" ? below : 0)
   const boxOf = (key: string): RowBox => {
     const place = placed.find(({ sample }) => sample.key === key)
-    return place ? { top: topOf(place), height: place.height } : { top: 0, height: axisTop }
+    return place
+      ? { top: topOf(place) + place.heading, height: place.height - place.heading }
+      : { top: 0, height: axisTop }
   }
   const shown = placed.map((place): RowProps<FigureRow> => {
     const { key } = place.sample
@@ -88,6 +97,11 @@ export function RunChart(props: Props): ReactNode {
   const grid = clock.timeText
     ? timeTicks(scale, 0).map((at) => `M${Math.round(scale.x(at)) + 0.5} ${top}V${axisTop}`)
     : []
+  const ownActions = isTimed ? labelsOf(run, actionRows) : []
+  const clipId = useId()
+  const clipPath = `url(#${clipId})`
+  const outline = outlineOf(plotAreaOf(shown, top))
+  const rowTransform = (place: PlacedRow): string => `translate(0 ${topOf(place) + place.heading})`
   return (
     <div
       ref={ref}
@@ -103,12 +117,17 @@ export function RunChart(props: Props): ReactNode {
         className={clock.onTime && "cursor-pointer touch-pan-y"}
         {...handlers}
       >
-        <path d={grid.join("")} className="stroke-line/60" />
+        <clipPath id={clipId}>
+          <path d={outline} />
+        </clipPath>
         {isTimed && band && <TimeBand band={band} scale={scale} top={top} bottom={axisTop + below} />}
-        {isTimed &&
-          labelsOf(run, actionRows).map((action, i) => (
-            <ActionLine key={i} action={action} top={top} bottom={axisTop} />
-          ))}
+        <g clipPath={clipPath}>
+          <path d={grid.join("")} className="stroke-line/60" />
+          <path d={ownActions.map(({ x }) => actionLine(x, top, axisTop)).join("")} className="run-action" />
+        </g>
+        {ownActions.map((action, i) => (
+          <ActionFlag key={i} action={action} top={top} />
+        ))}
         {shown.map((each) => {
           const { place } = each
           const ghostMiddle = place.body + place.delays.length * place.delay + Math.min(6, place.ghost / 2)
@@ -116,7 +135,8 @@ export function RunChart(props: Props): ReactNode {
             <g
               key={place.sample.key}
               data-row={place.sample.key}
-              transform={`translate(0 ${topOf(place) + place.heading})`}
+              data-pods={isOfPods(place.sample) || undefined}
+              transform={rowTransform(place)}
               onPointerEnter={() => onHover?.(place.sample.key)}
               onPointerLeave={() => onHover?.(undefined)}
             >
@@ -135,7 +155,14 @@ export function RunChart(props: Props): ReactNode {
             </g>
           )
         })}
-        <Playhead at={clock.playhead} scale={scale} top={top} bottom={axisTop} />
+        <g clipPath={clipPath} pointerEvents="none">
+          {shown.map((each) => (
+            <g key={each.place.sample.key} transform={rowTransform(each.place)}>
+              <RowLines {...each} />
+            </g>
+          ))}
+        </g>
+        <Playhead at={clock.playhead} scale={scale} top={top} bottom={axisTop} clipPath={clipPath} />
         {selection && <rect {...selection} height={axisTop} className="fill-accent/20" />}
       </svg>
       {shown
@@ -149,6 +176,9 @@ export function RunChart(props: Props): ReactNode {
             firstName={first?.name ?? ""}
           />
         ))}
+      <InPlotArea outline={outline}>
+        <Overlay />
+      </InPlotArea>
       {below > 0 && <TimeAxis scale={scale} top={axisTop} clock={clock} />}
       <RunReader
         name={name}
@@ -157,6 +187,7 @@ export function RunChart(props: Props): ReactNode {
         scale={scale}
         clock={clock}
         boxOf={boxOf}
+        outline={outline}
         onMark={onMark}
         onHover={onHover}
       />
@@ -185,6 +216,14 @@ function Row(props: RowProps<FigureRow> & RowHandlers): ReactNode {
     case "bins":
       return <Bins {...narrowed("bins")} />
   }
+}
+
+/** The lines that a row draws across its own bars. */
+function RowLines({ row, first, place, scale }: RowProps<FigureRow>): ReactNode {
+  if (place.sample.type !== "lanes") return null
+  const [own, other] = [row, first].map((each) => (each?.type === "lanes" ? each : undefined))
+  const props = { row: own, first: other, place, scale }
+  return place.lanes > 0 ? <Periods {...props} /> : <FirstReadyCount {...props} />
 }
 
 interface AxisProps {

@@ -6,6 +6,7 @@ import { FigureReader } from "../figure/figure-reader.tsx"
 import { RowCursor, type RowBox } from "../figure/row-cursor.tsx"
 import { figureText } from "../figure/text.ts"
 import { describeRows } from "./describe-rows.ts"
+import { InPlotArea } from "./in-plot-area.tsx"
 import type { RowPlan } from "./row-plan.ts"
 import type { ChartDrawing } from "./rows.ts"
 import type { TimeScale } from "./scale.ts"
@@ -56,10 +57,14 @@ interface Props extends RowHandlers {
   readonly scale: TimeScale
   readonly clock: RunClock
   readonly boxOf: (key: string) => RowBox
+  /** That of the plot area. */
+  readonly outline: string
 }
 
 /** A run's chart for the keyboard and for screen readers. */
-export function RunReader({ name, run, rows, scale: { axis, x }, clock, boxOf, onMark, onHover }: Props): ReactNode {
+export function RunReader(props: Props): ReactNode {
+  const { name, run, rows, scale, clock, boxOf, outline, onMark, onHover } = props
+  const { axis, x } = scale
   const { playhead, onTime, onZoom, timeText: clockText, from = axis.from, until = axis.until } = clock
   const { readings, description } = useMemo(() => {
     const keys = rows.map(({ sample }) => sample.key)
@@ -97,7 +102,7 @@ export function RunReader({ name, run, rows, scale: { axis, x }, clock, boxOf, o
       onZoom={onZoom && (({ at }) => onZoom(zoomAround(axis, at)))}
       textAt={(cursor) => [timeOf(cursor), ...linesAt(cursor), ...whyAt(cursor)].join(". ")}
       drawAt={(cursor) => (
-        <>
+        <InPlotArea outline={outline}>
           <RowCursor
             x={x(cursor.at)}
             box={boxOf(keyOf(cursor))}
@@ -106,7 +111,7 @@ export function RunReader({ name, run, rows, scale: { axis, x }, clock, boxOf, o
             lines={linesAt(cursor)}
           />
           <Hovered row={keyOf(cursor)} onHover={onHover} />
-        </>
+        </InPlotArea>
       )}
     />
   )

@@ -1,5 +1,6 @@
 // Counts the Pods of a row by their state.
 import { groupBy } from "../../../core/base/group.ts"
+import { versionIndexOf } from "../../../worker/protocol/figure.ts"
 import type { ChartLanes, StackStep } from "./rows.ts"
 
 const order = ["ready", "notReady", "starting", "failed", "unknown", "terminating", "completed"]
@@ -19,7 +20,7 @@ function countSteps({ lanes }: ChartLanes): readonly StackStep[] {
   return times.slice(1).map((until, i) => {
     const from = times[i] ?? until
     const current = spans.filter((span) => span.from <= from && from < span.until)
-    const groups = [...groupBy(current, ({ state, age = "" }) => `${state} ${age}`).values()]
+    const groups = [...groupBy(current, (span) => `${span.state} ${span.age} ${versionIndexOf(span)}`).values()]
     const layers = groups.flatMap((own) => (own[0] ? [{ span: own[0], count: own.length }] : []))
     return { from, until, total: current.length, layers }
   })

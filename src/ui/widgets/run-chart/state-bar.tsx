@@ -1,5 +1,6 @@
-import type { ReactNode } from "react"
+import type { CSSProperties, ReactNode } from "react"
 import type { StateSpan } from "../../../worker/protocol/history.ts"
+import { versionColour, versionColourCount } from "../version-colour.ts"
 
 interface Props {
   readonly x: number
@@ -9,20 +10,42 @@ interface Props {
   readonly rx?: number
   readonly look: StateSpan["look"]
   readonly state?: string
+  /** From `versionIndexOf`. */
+  readonly version?: number | undefined
   readonly children?: ReactNode
 }
 
-/** A state's bar. Unless it is ready, its lower edge has a dash pattern, so that colour is not the only difference. */
-export function StateBar({ look, state, children, ...box }: Props): ReactNode {
+type VersionPaint = { readonly "data-version"?: number; readonly style?: CSSProperties }
+
+/** The attributes that give an element with a `data-look` the colour of a version instead. */
+export const versionPaint = (version: number | undefined): VersionPaint =>
+  version === undefined
+    ? {}
+    : { "data-version": version % versionColourCount, style: { "--hue": versionColour(version) } as CSSProperties }
+
+/**
+ * A state's bar, in the colour of its health or its version. So that colour is not the only difference, the lower edge
+ * has a dash pattern unless it is ready, and the upper edge has a line unless it is the first version.
+ */
+export function StateBar({ look, state, version, children, ...box }: Props): ReactNode {
+  const paint = versionPaint(version)
   const { x, y = 0, width, height, rx = 0 } = box
   const inset = Math.min(rx, width / 4) / 2
   return (
     <>
-      <rect {...box} className="history-span" data-look={look} data-state={state}>
+      <rect {...box} className="history-span" data-look={look} data-state={state} {...paint}>
         {children}
       </rect>
       {look !== "ready" && (
         <path d={`M${x + inset} ${y + height - 1}H${x + width - inset}`} className="history-edge" data-look={look} />
+      )}
+      {Boolean(paint["data-version"]) && (
+        <path
+          d={`M${x + inset} ${y + 0.75}H${x + width - inset}`}
+          className="history-rim"
+          data-look={look}
+          {...paint}
+        />
       )}
     </>
   )
