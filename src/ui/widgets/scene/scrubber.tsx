@@ -4,7 +4,7 @@ import { useStore } from "zustand"
 import { translateMessage as t } from "../../../messages/format.ts"
 import { timeText } from "../run-chart/amounts.ts"
 import { badgePadding, labelWidth } from "../run-chart/labels.ts"
-import { AxisBadge, gutter } from "../run-chart/run-chart.tsx"
+import { AxisBadge, gutter, PlotOverlay } from "../run-chart/run-chart.tsx"
 import { timeScale } from "../run-chart/scale.ts"
 import type { Interval } from "../../../worker/protocol/history.ts"
 import { useSize } from "../use-size.ts"
@@ -84,17 +84,23 @@ export function Scrubber({ playback, film, below, children }: Props): ReactNode 
   const time = timeText(at, film.axis.until - film.axis.from)
   const place = playheadAt(at, film.axis, width)
   const badge = { middle: place.badge, text: time }
+  const lineStyle = tracks ? undefined : translated(place.line)
+  const line = (
+    <Animated track={tracks?.line} className="-ml-px h-full w-0 border-l-2 border-accent" style={lineStyle} />
+  )
   const label = t(isPlaying ? "scene>pause" : "scene>play")
   const Icon = isPlaying ? Pause : Play
   return (
-    <div ref={ref} className="relative" dir="ltr">
+    <div ref={ref} className="relative isolate [&_.run-heading]:z-1" dir="ltr">
       <div
         className="cursor-ew-resize touch-pan-y"
         onPointerDownCapture={press}
         onPointerMove={(event) => Math.abs(event.clientX - touchedAt.current) >= sidewaysPixels && drag(event)}
         onPointerUp={drag}
       >
-        <AxisBadge value={badge}>{children}</AxisBadge>
+        <AxisBadge value={badge}>
+          <PlotOverlay value={line}>{children}</PlotOverlay>
+        </AxisBadge>
       </div>
       <div
         aria-hidden="true"
@@ -104,11 +110,7 @@ export function Scrubber({ playback, film, below, children }: Props): ReactNode 
         data-at={at.toFixed(2)}
       >
         <div className="absolute inset-x-0 top-8 bottom-4 overflow-hidden">
-          <Animated
-            track={tracks?.line}
-            className="-ml-px h-full border-l-2 border-accent bg-canvas/40 print:bg-transparent"
-            style={tracks ? undefined : translated(place.line)}
-          />
+          <Animated track={tracks?.line} className="ml-px h-full bg-canvas/40 print:bg-transparent" style={lineStyle} />
         </div>
         <Animated
           track={tracks?.badge}
