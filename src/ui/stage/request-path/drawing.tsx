@@ -16,7 +16,10 @@ import {
 import type { PathPlace, RequestPath } from "../../../worker/protocol/request-path.ts"
 import { isEmbedded } from "../../platform/is-embedded.ts"
 import { useText } from "../../widgets/text.ts"
-import { layOut, wireBetween, type Box, type PathLayout } from "./layout.ts"
+import type { Rect } from "../../widgets/rect.ts"
+import { pathOf } from "../../widgets/wires/shape.ts"
+import { layOut, type PathLayout } from "./layout.ts"
+import { stepsOf, type Step } from "./wires.ts"
 
 type Card = Node<{ place: PathPlace; isCurrent: boolean; isReached: boolean; failed: boolean }, "card">
 type Machine = Node<{ name: string }, "machine">
@@ -43,6 +46,7 @@ export function Drawing({ path, index, onChoose }: Props): ReactNode {
     [path, connection],
   )
   const layout = useMemo(() => layOut(hops), [hops])
+  const steps = useMemo(() => stepsOf(layout, hops), [layout, hops])
   const chooseAt = (id: string): void => {
     const here = hops.filter(({ place }) => place.id === id)
     const next = here.find((hop) => hop.index > index) ?? here[0]
@@ -54,7 +58,7 @@ export function Drawing({ path, index, onChoose }: Props): ReactNode {
       <ReactFlow
         id="request-path"
         nodes={nodesOf(layout, hops, index)}
-        edges={wiresOf(layout, hops, index)}
+        edges={wiresOf(steps, hops, index)}
         nodeTypes={nodeTypes}
         edgeTypes={edgeTypes}
         nodesDraggable={false}
@@ -78,7 +82,7 @@ export function Drawing({ path, index, onChoose }: Props): ReactNode {
 }
 
 /** Giving the size and the handles spares React Flow from measuring them. */
-const geometry = ({ x, y, width, height }: Box): Pick<Node, "position" | "width" | "height" | "handles"> => ({
+const geometry = ({ x, y, width, height }: Rect): Pick<Node, "position" | "width" | "height" | "handles"> => ({
   position: { x, y },
   width,
   height,
@@ -105,15 +109,10 @@ function nodesOf({ machines, cards }: PathLayout, hops: Hops, index: number): (C
 }
 
 /** The way back is drawn only once the reader has come to it. */
-function wiresOf({ cards }: PathLayout, hops: Hops, index: number): Wire[] {
+function wiresOf(steps: readonly Step<Hops[number]>[], hops: Hops, index: number): Wire[] {
   const isReturning = hops.some((hop) => hop.isReply && hop.index <= index)
-  const stops = hops
-    .filter(({ isReply }) => isReturning || !isReply)
-    .flatMap((hop) => [...hop.through, hop.place].map(({ id }) => ({ id, hop })))
-  return stops.flatMap(({ id, hop }, i): Wire[] => {
-    const source = stops[i - 1]?.id ?? id
-    const [from, to] = [cards.get(source), cards.get(id)]
-    if (!from || !to || from === to) return []
+  return steps.flatMap(({ source, target, hop, shape }, i): Wire[] => {
+    if (hop.isReply && !isReturning) return []
     const isLit = hop.index <= index && hop.isReply === isReturning
     const isInTunnel = hop.outer !== undefined && hop.kind !== "encapsulate"
     const color = isLit ? "var(--accent)" : "var(--line-strong)"
@@ -122,8 +121,8 @@ function wiresOf({ cards }: PathLayout, hops: Hops, index: number): Wire[] {
         id: String(i),
         type: "wire",
         source,
-        target: id,
-        data: { path: wireBetween(from, to, hop.isReply, cards.values()) },
+        target,
+        data: { path: pathOf(shape) },
         style: {
           stroke: color,
           strokeWidth: (isLit ? 1.75 : 1) * (isInTunnel ? 2.5 : 1),
@@ -138,7 +137,7 @@ function wiresOf({ cards }: PathLayout, hops: Hops, index: number): Wire[] {
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value))
 
 /** Shows the whole drawing if its text stays readable, and otherwise keeps the current card in view. It never animates. */
-function Camera({ layout, focus }: { readonly layout: PathLayout; readonly focus: Box | undefined }): ReactNode {
+function Camera({ layout, focus }: { readonly layout: PathLayout; readonly focus: Rect | undefined }): ReactNode {
   const { setViewport } = useReactFlow()
   const width = useViewportStore((state) => state.width)
   const height = useViewportStore((state) => state.height)

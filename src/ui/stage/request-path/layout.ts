@@ -1,16 +1,12 @@
 // Places the machines of one connection side by side, with the Pods at the top of each and its interface at the bottom.
 import type { PathHop, PathPlace } from "../../../worker/protocol/request-path.ts"
-
-export interface Box {
-  readonly x: number
-  readonly y: number
-  readonly width: number
-  readonly height: number
-}
+import type { Rect } from "../../widgets/rect.ts"
 
 export interface PathLayout {
-  readonly machines: ReadonlyMap<string, Box>
-  readonly cards: ReadonlyMap<string, Box & { readonly place: PathPlace }>
+  readonly machines: ReadonlyMap<string, Rect>
+  readonly cards: ReadonlyMap<string, Rect & { readonly place: PathPlace }>
+  /** Where the names of the machines are written. */
+  readonly titles: readonly Rect[]
   readonly width: number
   readonly height: number
 }
@@ -54,10 +50,10 @@ function cardWidth({ kind, name, address }: PathPlace): number {
 const rowWidth = (row: readonly PathPlace[]): number =>
   row.reduce((width, place) => width + cardWidth(place) + cardGap, -cardGap)
 
-export function layOut(hops: readonly PathHop[]): PathLayout {
+export function layOut(hops: readonly Pick<PathHop, "through" | "place">[]): PathLayout {
   const places = new Map(hops.flatMap(({ through, place }) => [...through, place]).map((place) => [place.id, place]))
-  const machines = new Map<string, Box>()
-  const cards = new Map<string, Box & { readonly place: PathPlace }>()
+  const machines = new Map<string, Rect>()
+  const cards = new Map<string, Rect & { readonly place: PathPlace }>()
   let left = 0
   for (const host of new Set([...places.values()].map((place) => place.host))) {
     const own = [...places.values()].filter((place) => place.host === host)
@@ -73,24 +69,11 @@ export function layOut(hops: readonly PathHop[]): PathLayout {
     })
     left += width + machineGap
   }
-  return { machines, cards, width: left - machineGap, height: machineHeight }
-}
-
-/**
- * The SVG path of a wire between two cards. The way back is shifted aside, so that both directions can be seen. A wire
- * that would cross a card of its own row bends below it.
- */
-export function wireBetween(from: Box, to: Box, isReply: boolean, cards: Iterable<Box>): string {
-  const shift = isReply ? 5 : -5
-  const [fromX, toX] = [from.x + from.width / 2 + shift, to.x + to.width / 2 + shift]
-  if (from.y !== to.y) {
-    const [fromY, toY] = from.y < to.y ? [from.y + from.height, to.y] : [from.y, to.y + to.height]
-    return `M ${fromX} ${fromY} L ${toX} ${toY}`
-  }
-  const [start, end] = from.x < to.x ? [from.x + from.width, to.x] : [from.x, to.x + to.width]
-  const y = from.y + from.height / 2 + shift
-  const isBetween = (card: Box): boolean => card.y === from.y && (card.x - from.x) * (card.x - to.x) < 0
-  if (![...cards].some(isBetween)) return `M ${start} ${y} L ${end} ${y}`
-  const bottom = from.y + from.height
-  return `M ${fromX} ${bottom} C ${fromX} ${bottom + rowGap} ${toX} ${bottom + rowGap} ${toX} ${bottom}`
+  const titles = [...machines].map(([host, { x, y }]) => ({
+    x,
+    y,
+    width: host.length * characterWidth + padding,
+    height: headerHeight,
+  }))
+  return { machines, cards, titles, width: left - machineGap, height: machineHeight }
 }
