@@ -162,6 +162,13 @@ describe("versions", () => {
     expect(lanesOf(entries)[0]?.spans.map(({ versionIndex }) => versionIndex)).toEqual(indices)
   })
 
+  test("give an image that has never run the last place", () => {
+    const entries = ["Ready", "Error", "Ready"].map((state, i) =>
+      podAt(20 + i, `p${i}`, state, { image: `web:${i}`, template: `${i}` }),
+    )
+    expect(lanesOf(entries).map(({ spans }) => spans[0]?.versionIndex)).toEqual([0, 2, 1])
+  })
+
   test("ignore templates from before the window, and those of other workloads", () => {
     const other = podAt(0, "b", "Ready", { group: "jobs/default/backup", template: "3" })
     expect(versionsOf([podAt(0, "a", "Ready"), podAt(5, "a", "Ready", { template: "2" }), other])).toEqual([

@@ -141,7 +141,7 @@ const imageOf = ({ image }: PodFacts): string => image.replace(/@.*/, "").replac
 /** Names and numbers the templates of each workload that has several within the window. */
 function versionsOf(tracks: readonly Track[], window: Interval): ReadonlyMap<string, Version> {
   const statuses = tracks
-    .flatMap((track) => track.statuses.flatMap(({ pod, from, until }) => (pod ? { pod, from, until } : [])))
+    .flatMap((track) => track.statuses.flatMap(({ pod, look, from, until }) => (pod ? { pod, look, from, until } : [])))
     .toSorted((a, b) => a.from - b.from)
   const versions = new Map<string, Version>()
   for (const own of groupBy(statuses, ({ pod }) => pod.group).values()) {
@@ -149,7 +149,9 @@ function versionsOf(tracks: readonly Track[], window: Interval): ReadonlyMap<str
     const templates = [...new Map(shown.map(({ pod }) => [templateKey(pod), imageOf(pod)]))]
     if (templates.length < 2) continue
     // Images from before the window count too, so that a version keeps its number when the window moves.
-    const images = [...new Set(own.map(({ pod }) => imageOf(pod)))]
+    // As in the diagram, an image that has never run, such as a misspelt one, takes no number from the next.
+    const readyFirst = own.toSorted((a, b) => Number(b.look === "ready") - Number(a.look === "ready"))
+    const images = [...new Set(readyFirst.map(({ pod }) => imageOf(pod)))]
     const hasOwnImages = new Set(templates.map(([, image]) => image)).size === templates.length
     const oldIndex = images.indexOf(templates[0]?.[1] ?? "")
     for (const [i, [key, image]] of templates.entries()) {
