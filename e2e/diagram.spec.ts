@@ -118,6 +118,9 @@ test("a view can be exported, presented, compared with another branch and shared
   await page.getByTestId("presentation").click()
   await expect(page.getByTestId("play")).toBeHidden()
   await expect.poll(async () => (await view(page).boundingBox())?.width).toBe(1440)
+  await show(page, "history")
+  const enlargement = (history: HTMLElement): number => history.getBoundingClientRect().width / history.offsetWidth
+  await expect.poll(() => page.getByTestId("history-view").evaluate(enlargement)).toBeGreaterThan(1.3)
   await pressShortcut(page, "Escape")
   await expect(page.getByTestId("play")).toBeVisible()
 

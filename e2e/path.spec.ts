@@ -88,10 +88,38 @@ test("a stuck Pod shows its path, names the line in the applied file, and follow
   await expect(page.locator("[data-gate=ready]")).toHaveAttribute("data-state", "passed")
 })
 
-test("a node that has stopped shows its path when it is selected @slow", async ({ page, cluster }) => {
+/** The names that are drawn, and that neither leave the path nor touch another name or a gate's mark. */
+const legibleNames = (page: Page): Promise<readonly string[]> =>
+  page.getByTestId("path").evaluate((path) => {
+    const bounds = path.getBoundingClientRect()
+    const names = [...path.querySelectorAll(".path-names > span, .path-name")].flatMap((element) => {
+      const range = document.createRange()
+      range.selectNodeContents(element)
+      const box = range.getBoundingClientRect()
+      return box.width > 0 ? { text: element.textContent, box } : []
+    })
+    const marks = [...path.querySelectorAll(".path-mark")].map((mark) => mark.getBoundingClientRect())
+    const boxes = [...names.map(({ box }) => box), ...marks]
+    const touches = (a: DOMRect, b: DOMRect): boolean =>
+      a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+    return names
+      .filter(({ box }) => box.left >= bounds.left && box.right <= bounds.right)
+      .filter(({ box }) => !boxes.some((other) => touches(box, other)))
+      .map(({ text }) => text)
+  })
+
+test("a node that has stopped shows its path when it is selected, with every gate's name at any width @slow", async ({
+  page,
+  cluster,
+}) => {
   await cluster.run("ssh node-1 systemctl stop kubelet", 5)
   await page.locator('[data-card="node-1"]').click()
   await expect(stop(page)).toHaveAttribute("data-gate", "kubelet")
+  const names = await page.locator(".path-name").allTextContents()
+  for (let width = 200; width <= 900; width += 50) {
+    await page.getByTestId("path").evaluate((path, pixels) => (path.style.width = `${pixels}px`), width)
+    expect(await legibleNames(page), `${width} px`).toEqual(names)
+  }
 })
 
 test("kubectl without an API server stops at the connection @slow", async ({ page, terminal }) => {

@@ -1,9 +1,12 @@
 import { expect, test } from "vitest"
-import { gateText } from "../../../messages/path-text.ts"
+import { openCatalogue } from "../../../messages/catalogue.ts"
+import { addPathMessages, gateText } from "../../../messages/path-text.ts"
 import { gatesBySubject, type Gate, type GateName, type Track } from "../../../worker/protocol/path.ts"
 import { labelWidth } from "../run-chart/labels.ts"
 import { columnWidths, sumOf } from "./columns.ts"
-import "./text.ts"
+
+openCatalogue()
+addPathMessages()
 
 const columns: readonly GateName[] = ["image", "running", "ready"]
 const trackOf = (...gates: readonly Partial<Gate>[]): Track => ({
