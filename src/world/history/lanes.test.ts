@@ -163,7 +163,7 @@ describe("versions", () => {
   })
 
   test("give an image that has never run the last place", () => {
-    const entries = ["Ready", "Error", "Ready"].map((state, i) =>
+    const entries = (["Ready", "Error", "Ready"] as const).map((state, i) =>
       podAt(20 + i, `p${i}`, state, { image: `web:${i}`, template: `${i}` }),
     )
     expect(lanesOf(entries).map(({ spans }) => spans[0]?.versionIndex)).toEqual([0, 2, 1])
