@@ -4,8 +4,11 @@ import type { Gate, GateName, Track } from "../../../worker/protocol/path.ts"
 import { labelWidth } from "../run-chart/labels.ts"
 
 const gap = 8
-/** An IP address fits, and so does "kubernetes-admin". A longer word under a gate that was passed is shortened if the track has no room to spare. */
-const passedWordWidthMax = 108
+/**
+ * A longer word under a gate that was passed is shortened if there is no room to spare. One track has room for
+ * "kubernetes-admin", and several only for an IP address, since they are harder to compare once they turn vertical.
+ */
+const passedWordWidthMax = { alone: 108, compared: 88 }
 /** The word of a stop is in a heavier weight. */
 const boldFactor = 1.06
 
@@ -16,12 +19,11 @@ export const sumOf = (widths: readonly number[]): number => widths.reduce((sum, 
 /** The least width of each gate's column, in pixels. A name may wrap between its words. */
 export function columnWidths(columns: readonly GateName[], tracks: readonly Track[]): readonly number[] {
   const gates = tracks.flatMap((track) => track.gates)
+  const wordWidthMax = passedWordWidthMax[tracks.length > 1 ? "compared" : "alone"]
   const widths = columns.map((name) => {
     const nameWords = gateText({ name }).split(" ").map(labelWidth)
     const passed = gates.filter((gate) => gate.name === name && !isEnd(gate))
-    return (
-      Math.ceil(Math.max(...nameWords, ...passed.map((gate) => Math.min(wordWidth(gate), passedWordWidthMax)))) + gap
-    )
+    return Math.ceil(Math.max(...nameWords, ...passed.map((gate) => Math.min(wordWidth(gate), wordWidthMax)))) + gap
   })
   // The word of a stop also has the room under the gates after it, up to the next one that has a word.
   for (const track of tracks)
