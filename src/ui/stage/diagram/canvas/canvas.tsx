@@ -11,6 +11,7 @@ import {
 import { world } from "../../../cluster/engine/world.ts"
 import { isEmbedded } from "../../../platform/is-embedded.ts"
 import { useLecture } from "../../../view-state/lecture.ts"
+import { IsInEnlarged, slideZoomOf } from "../enlarged.tsx"
 import { useSettings } from "../../../view-state/settings.ts"
 import { useText } from "../../../widgets/text.ts"
 import { useDisplay } from "../direction.ts"
@@ -45,9 +46,6 @@ interface Props {
   /** Layers over the cards. They can use React Flow's hooks. */
   readonly children?: (geometry: Geometry, layout: Layout) => ReactNode
 }
-
-/** Presentation mode enlarges a view as if its pane had this size. */
-const slide = { width: 1040, height: 560 }
 
 /** Lays a view out for the size of its pane, and draws it with React Flow. */
 export function Canvas(props: Props): ReactNode {
@@ -113,10 +111,11 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
   const { screenToFlowPosition } = useReactFlow()
   const isReadOnly = use(OtherBranchContext)
   const { camera: cameraKeys, callouts } = useDisplay()
-  const isEnlarged = useDiagramView(({ presenting }) => presenting && heightHint === undefined)
+  const isInEnlarged = use(IsInEnlarged)
+  const isEnlarged = useDiagramView(({ presenting }) => presenting && heightHint === undefined && !isInEnlarged)
   const showsMinimap = useDiagramView(({ minimap }) => minimap)
   const lectureZoom = useLecture(({ zoom }) => zoom)
-  const fittingZoom = subject.fillsPane ? 1 : Math.max(1, Math.min(width / slide.width, height / slide.height))
+  const fittingZoom = subject.fillsPane ? 1 : slideZoomOf(width, height)
   const slideZoom = isEnlarged ? (lectureZoom ?? fittingZoom) : 1
   const band = callouts.length > 0 ? calloutBandHeight : 0
   const { layout, geometry: placed } = useLayout(subject, {
