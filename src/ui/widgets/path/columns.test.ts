@@ -3,7 +3,7 @@ import { openCatalogue } from "../../../messages/catalogue.ts"
 import { addPathMessages, gateText } from "../../../messages/path-text.ts"
 import { gatesBySubject, type Gate, type GateName, type Track } from "../../../worker/protocol/path.ts"
 import { labelWidth } from "../run-chart/labels.ts"
-import { columnWidths, sumOf } from "./columns.ts"
+import { columnShares, columnWidths, sumOf } from "./columns.ts"
 
 openCatalogue()
 addPathMessages()
@@ -38,4 +38,13 @@ test("a long word of a gate that was passed asks for little more room than an ad
   const widthWith = (word: string) => columnWidths(columns, [trackOf({ state: "passed", word })])[0]
   expect(widthWith("10.97.112.143")).toBeGreaterThan(labelWidth("10.97.112.143"))
   expect(widthWith("registry.internal/shop/web:1.0")).toBeLessThan(120)
+})
+
+test("a column whose word is shortened gets more of the room that is left over", () => {
+  const tracks = [trackOf({ state: "passed", word: "registry.internal/shop/web:1.0" }, { state: "passed", word: "up" })]
+  expect(columnShares(columns, tracks, columnWidths(columns, tracks)).map((share) => share > 1)).toEqual([
+    true,
+    false,
+    false,
+  ])
 })

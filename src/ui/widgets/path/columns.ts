@@ -36,3 +36,14 @@ export function columnWidths(columns: readonly GateName[], tracks: readonly Trac
     }
   return widths
 }
+
+/** Each column's share of the room that is left over. One with a shortened word gets more. */
+export const columnShares = (
+  columns: readonly GateName[],
+  tracks: readonly Track[],
+  widths: readonly number[],
+): readonly number[] =>
+  columns.map((name, column) => {
+    const passed = tracks.flatMap(({ gates }) => gates.filter((gate) => gate.name === name && !isEnd(gate)))
+    return passed.some((gate) => wordWidth(gate) + gap > (widths[column] ?? 0)) ? 1.7 : 1
+  })

@@ -7,7 +7,7 @@ import {
   type PathSubject,
   type Track,
 } from "../../../worker/protocol/path.ts"
-import { columnWidths, sumOf } from "./columns.ts"
+import { columnShares, columnWidths, sumOf } from "./columns.ts"
 import { drawingText as t } from "./text.ts"
 
 interface Props {
@@ -27,8 +27,9 @@ export function Tracks({ subject, tracks, track: current, gate: shown, isMarked,
     subject === "lesson" ? current.gates.map(({ name }) => name) : gatesBySubject[subject]
   const columns = names.filter((name) => tracks.some(({ gates }) => gates.some((gate) => gate.name === name)))
   const widths = columnWidths(columns, tracks)
+  const shares = columnShares(columns, tracks, widths)
   // A column is two halves, so that a line can end in its middle.
-  const halves = widths.map((width) => `repeat(2, minmax(${width / 2}px, 1fr))`).join(" ")
+  const halves = widths.map((width, i) => `repeat(2, minmax(${width / 2}px, ${shares[i]}fr))`).join(" ")
   const middleOf = ({ name }: Gate): number => 2 * columns.indexOf(name) + 2
   return (
     <div className="path-tracks" style={{ "--columns": halves, "--width-min": `${sumOf(widths)}px` } as CSSProperties}>
