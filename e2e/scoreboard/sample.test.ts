@@ -23,7 +23,7 @@ test("no mistake in a sample of the scoreboard gets a false message or a faulty 
   expect(failed.filter(({ outcome }) => outcome === "named").length).toBeGreaterThan(failed.length * 0.6)
   const pictureFaults = await Promise.all(
     failed.map(async ({ id, picture }) =>
-      (await checkPicture(picture)).flatMap(({ device, faults, hidden }) =>
+      (await checkPicture(picture!)).flatMap(({ device, faults, hidden }) =>
         [...faults, ...hidden.map((card) => `${card} is out of view`)].map(
           (fault) => `${id}, on a ${device}: ${fault}`,
         ),

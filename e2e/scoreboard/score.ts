@@ -12,7 +12,7 @@ export type Outcome = Verdict | "accepted"
 
 export const outcomes: readonly Outcome[] = ["named", "symptom", "false", "accepted"]
 
-export interface Scored extends Pick<Played, "picture"> {
+export interface Scored extends Partial<Pick<Played, "picture">> {
   readonly id: string
   readonly route: Route
   readonly mistake: Mistake

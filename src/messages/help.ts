@@ -54,7 +54,7 @@ export const help = {
   pods: "Pods and Services",
   podSign: {
     tray: "Pending Pods that are not scheduled yet",
-    pod: "A Pod, in the colour of its workload and version",
+    pod: "A Pod, in the colour of its version",
     standIn: "A Pod whose image is not simulated, so it runs a placeholder",
     endpoint: "The way of requests, as from a Service to a Pod that it sends to",
     notReady: "From a Service to a Pod that it selects, but does not send to",

@@ -35,7 +35,7 @@ export const views = {
   },
   legend: {
     cluster:
-      "One colour per workload and version. Arrows or letters link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
+      "A first version is blue, and the next is green. Arrows link a Service to its Pods; dots are requests. Dotted cube: image not simulated.",
     application:
       "A frame is a workload. Requests reach its Pods through a Service. Double-click a Pod to see its containers.",
     history: "Click to rewind, or drag to zoom. Click a mark to ask why it happened.",

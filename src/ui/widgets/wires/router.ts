@@ -17,11 +17,13 @@ import { Grid } from "./grid.ts"
 import { firstFreePlace, placesAlong } from "./labels.ts"
 import { cheapestWay } from "./search.ts"
 import type { Shape } from "./shape.ts"
-import { cardsInTheWay, framesInTheWay, isClearOf, lengthShared, segmentsAlong } from "./terrain.ts"
+import { cardsInTheWay, framesInTheWay, isClearOf, lengthShared, segmentsAlong, sharedLengthMax } from "./terrain.ts"
 import type { Connection, Drawn, Terrain } from "./terrain.ts"
 
 export interface Route extends Shape {
   readonly labelPlace?: Rect | undefined
+  /** Set for an optional wire that found no room of its own. */
+  readonly isOnDemand?: boolean | undefined
 }
 
 /** Returns a route for each connection, in their order. `existing` has the wires that the picture has already. */
@@ -31,13 +33,16 @@ export function routesOf(
   existing: readonly Drawn[] = [],
 ): readonly Route[] {
   const drawn = [...existing]
-  const shapes = new Map<Connection, Shape>()
+  const shapes = new Map<Connection, Route>()
   let grid: Grid | undefined
   const settle = (connection: Connection, shape: Shape | undefined): void => {
     if (!shape) return
-    shapes.set(connection, shape)
-    if (connection.isOnDemand) return
-    const wire = { from: connection.from, to: connection.to, segments: segmentsAlong(shape) }
+    const { from, to, isOnDemand, isOptional } = connection
+    const wire = { from, to, segments: segmentsAlong(shape) }
+    const unrelated = drawn.filter((other) => other.from !== from && other.to !== to)
+    const isCrowded = isOptional && !isOnDemand && lengthShared(wire.segments, unrelated) > sharedLengthMax
+    shapes.set(connection, isCrowded ? { ...shape, isOnDemand: true } : shape)
+    if (isOnDemand || isCrowded) return
     drawn.push(wire)
     grid?.add(wire)
   }
@@ -53,7 +58,7 @@ export function routesOf(
   const segments = drawn.flatMap((wire) => wire.segments)
   return connections.map((connection) => {
     const { labelSize, isOnDemand } = connection
-    const shape = shapes.get(connection) ?? { points: [] }
+    const shape: Route = shapes.get(connection) ?? { points: [] }
     const labelPlace =
       labelSize &&
       firstFreePlace(
@@ -61,7 +66,7 @@ export function routesOf(
         { ...terrain, obstacles: [...obstacles, ...framesInTheWay(connection, terrain)] },
         [...segments, ...segmentsAlong(shape)],
       )
-    if (labelPlace && !isOnDemand) obstacles.push(labelPlace)
+    if (labelPlace && !isOnDemand && !shape.isOnDemand) obstacles.push(labelPlace)
     return labelPlace ? { ...shape, labelPlace } : shape
   })
 }

@@ -1,6 +1,6 @@
 // Finds the cheapest right-angled way between two cards, by A* search on the grid.
 import FlatQueue from "flatqueue"
-import { centre, nearestPoint, type Point, type Rect } from "../rect.ts"
+import { centre, type Point, type Rect } from "../rect.ts"
 import { cornerGap } from "./direct.ts"
 import { laneOffsets, sharingCost, type Axis, type Grid } from "./grid.ts"
 import { isClearOf, isWide, sharedLength, tipDepth } from "./terrain.ts"
@@ -107,6 +107,14 @@ const stateOf = (node: number, direction: number): number => 4 * node + directio
 /** The number of quarter turns between two directions. */
 const turnsBetween = (a: number, b: number): number => Math.min((a - b + 4) % 4, (b - a + 4) % 4)
 
+/** Returns a function that tells the least that it can cost to get from a node into one of these ports. */
+function estimateFor(ports: readonly Port[], grid: Grid): (node: number) => number {
+  const joints = ports.map(({ node, cost }) => ({ ...grid.pointOf(node), cost }))
+  const byColumn = grid.lines.x.map((x) => Math.min(...joints.map((joint) => Math.abs(joint.x - x) + joint.cost)))
+  const byRow = grid.lines.y.map((y) => Math.min(...joints.map((joint) => Math.abs(joint.y - y))))
+  return (node) => (byColumn[node % byColumn.length] ?? 0) + (byRow[Math.floor(node / byColumn.length)] ?? 0)
+}
+
 /** The corners of the way. A card that is walled in is reached through its neighbours. */
 export function cheapestWay(connection: Connection, surroundings: Surroundings): readonly Point[] | undefined {
   const { grid } = surroundings
@@ -114,20 +122,21 @@ export function cheapestWay(connection: Connection, surroundings: Surroundings):
     portsOf(connection, "start", surroundings).map((port) => [stateOf(port.node, port.outwards), port]),
   )
   const ends = new Map<number, readonly Port[]>()
-  for (const port of portsOf(connection, "end", surroundings))
-    ends.set(port.node, [...(ends.get(port.node) ?? []), port])
+  const endPorts = portsOf(connection, "end", surroundings)
+  const leastCostFrom = estimateFor(endPorts, grid)
+  for (const port of endPorts) ends.set(port.node, [...(ends.get(port.node) ?? []), port])
   const costOfStep = grid.costsFor(connection)
   const costs = new Float64Array(4 * grid.nodeCount).fill(Infinity)
   const previous = new Int32Array(4 * grid.nodeCount).fill(-1)
   const isDone = new Uint8Array(4 * grid.nodeCount)
   const queue = new FlatQueue<number>()
-  const reach = (state: number, point: Point, cost: number, from: number): void => {
+  const reach = (state: number, cost: number, from: number): void => {
     if (cost >= (costs[state] ?? 0)) return
     costs[state] = cost
     previous[state] = from
-    queue.push(state, cost + distance(point, nearestPoint(connection.end, point)))
+    queue.push(state, cost + leastCostFrom(state >> 2))
   }
-  for (const [state, { node, cost }] of starts) reach(state, grid.pointOf(node), cost, -1)
+  for (const [state, { cost }] of starts) reach(state, cost, -1)
 
   let best: { readonly state: number; readonly port: Port; readonly cost: number } | undefined
   while ((queue.peekValue() ?? Infinity) < (best?.cost ?? Infinity)) {
@@ -144,9 +153,8 @@ export function cheapestWay(connection: Connection, surroundings: Surroundings):
     for (const [direction, { axis, sign }] of directions.entries()) {
       const [next, turns] = [grid.neighbourOf(node, axis, sign), turnsBetween(arrival, direction)]
       if (next === undefined || turns === 2) continue
-      const nextPoint = grid.pointOf(next)
-      const stepCost = costOfStep(node, next, axis, distance(point, nextPoint)) + turns * bendCost
-      reach(stateOf(next, direction), nextPoint, cost + stepCost, state)
+      const stepCost = costOfStep(node, next, axis, distance(point, grid.pointOf(next))) + turns * bendCost
+      reach(stateOf(next, direction), cost + stepCost, state)
     }
   }
   if (!best) return undefined

@@ -29,6 +29,8 @@ export interface Connection extends Ends {
   readonly labelSize?: Size | undefined
   /** It is rarely drawn, so other wires need not avoid it. */
   readonly isOnDemand?: boolean | undefined
+  /** It is better drawn only on demand than on top of another wire. */
+  readonly isOptional?: boolean | undefined
 }
 
 export type Segment = readonly [Point, Point]
@@ -42,6 +44,8 @@ export interface Drawn extends Ends {
 export const clearance = 2
 /** Parallel wires that are nearer than this look like one. */
 export const wireGap = 4
+/** Two wires that look like one for longer than this seem to join. */
+export const sharedLengthMax = 12
 /** Where a gap is too narrow for an arrowhead, its tip lies this far inside the card. */
 export const tipDepth = 4
 

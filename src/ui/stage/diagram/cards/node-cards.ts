@@ -5,7 +5,7 @@ import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts
 import { statusMessage } from "../../../widgets/shape.tsx"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Phrase, Span } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { rowWidth, spanGap } from "../layout/typeset.ts"
 import { describeNode } from "../machine-text.ts"
@@ -140,7 +140,7 @@ export function nodeFooter(
   const showsAll = sheet.showsDetail("agents", level.spacious) && host.condition !== "down"
   const processes = host.processes.filter(({ name, condition }) =>
     condition === "running" || host.condition !== "up"
-      ? showsAll && (agents.includes(name) || name === "kube-proxy")
+      ? showsAll && (sheet.fold < fold.extras ? agents.includes(name) || name === "kube-proxy" : name === "kubelet")
       : true,
   )
   const states = processes.map((process) => {

@@ -4,7 +4,7 @@ import type { GraphObject, Revision } from "../../../../worker/protocol/diagram.
 import type { CardFact, ReadingFact } from "../../../../world/scenarios/direction.ts"
 import { atEnd, badge, icon, phrase, present, row, status, text } from "../layout/content.ts"
 import type { Card, Mark, Phrase, Row, Span } from "../layout/content.ts"
-import { level, textSizeMin } from "../layout/density.ts"
+import { fold, level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { factText, sentences } from "../scene.ts"
@@ -174,7 +174,9 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
   const { isBrief = false, showsKind = true, showsNamespace = true, width = Infinity } = options
   const isKindTooWide = textWidth(object.kind, density.body) + 2 * density.padX > width
   const kind = (isKindTooWide && abbreviations.get(object.kind)) || object.kind
-  const isMinimal = isBrief && !object.missing && density.level >= level.snug
+  // A route's details are its rules, so they are the last to go.
+  const isFolded = sheet.fold >= (object.role === "route" ? fold.services : fold.extras)
+  const isMinimal = (isBrief || isFolded) && !object.missing && density.level >= level.snug
   const isAskedFor = object.role === "service" && display.facts.some((fact) => fact === "ports" || fact === "labels")
   // A Service's ports and its selector each stay on one line where they can.
   const details = factText(t, object.detail).split(/(?<= ·) /)

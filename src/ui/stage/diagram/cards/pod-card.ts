@@ -187,17 +187,17 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
     ],
   }
   // In a very narrow node, the name takes two lines, and any status but Ready a third.
-  const narrow: Form = {
+  const narrowWith = (beside: Phrase | undefined, below: Phrase | undefined): Form => ({
     unbroken: [
-      row(phrase(text(owner, "name", density.body)), atEnd(anyVersion)),
+      row(phrase(text(owner, "name", density.body)), beside && atEnd(beside)),
       row(phrase(text(suffix, "reference", density.body)), shape),
     ],
     wrapping: [
       detailRow(sheet, isRoutine ? "" : factText(t, object.status).replace(/ \d+\/\d+$/, "")),
-      row(restarts, node),
+      row(restarts, node, below),
       facts,
     ],
-  }
+  })
   if (density.level < level.tight) return [...twoLines, wrapped]
 
   const oneLine = (beside: Row, below: Row = facts): readonly Form[] =>
@@ -211,7 +211,7 @@ function formsOf(sheet: Sheet, appearance: Appearance, showsNode: boolean): read
     ...oneLine(row(restarts, node, version, isRoutine ? shape : atEnd(state))),
     ...(mayReduce ? oneLine(row(version, shape)) : []),
     ...(density.level === level.packed ? [] : twoLines),
-    ...(suffix === "" ? [] : [narrow]),
+    ...(suffix === "" ? [] : [narrowWith(anyVersion, undefined), narrowWith(undefined, version)]),
     wrapped,
   ]
 }

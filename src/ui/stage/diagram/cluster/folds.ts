@@ -1,8 +1,10 @@
 // When the Cluster view may give up its nodes, and when it may give way to the map. Neither may hide the subject.
+import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import type { DiagramPart } from "../../../../world/scenarios/direction.ts"
 import { isHealthy } from "../cards/machine-cards.ts"
 import { isSubject, type Display } from "../direction.ts"
-import { withRole, type ClusterFacts } from "./facts.ts"
+import { fold } from "../layout/density.ts"
+import { podsOn, withRole, type ClusterFacts } from "./facts.ts"
 
 /** These are drawn in or on the machines. */
 const partsOfMachines: readonly DiagramPart[] = [
@@ -16,22 +18,28 @@ const partsOfMachines: readonly DiagramPart[] = [
 /** The map's closed cards have none of these. */
 const partsInsideWorkloads: readonly DiagramPart[] = ["replicasets", "probes", "config", "storage", "rbac", "entrances"]
 
-function isAboutMachines({ hosts, named, openNode, overview }: ClusterFacts, display: Display): boolean {
+const hasFailed = (host: HostView): boolean =>
+  !isHealthy(host) || host.processes.some(({ condition }) => condition !== "running")
+
+function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
+  const { hosts, named, openNode, overview } = facts
   const isNamedMachine = (key: string): boolean => key === "nodes" || hosts.some(({ name }) => key.includes(name))
-  const hasFault = hosts.some(
-    (host) => !isHealthy(host) || host.processes.some(({ condition }) => condition !== "running"),
-  )
+  // Without the nodes, the Pods of a dead one tell of it. Nothing would tell of any other fault of a machine.
+  const isToldByPods = (host: HostView): boolean =>
+    host.role === "worker" && !isHealthy(host) && podsOn(facts, host.name).length > 0
   return (
     Boolean(openNode ?? overview) ||
-    hasFault ||
+    hosts.some((host) => hasFailed(host) && !isToldByPods(host)) ||
     named.some(isNamedMachine) ||
     partsOfMachines.some((part) => isSubject(display, part))
   )
 }
 
-/** The display with an area for each workload in place of the nodes, if nothing is lost by that. */
-export function withoutNodes(facts: ClusterFacts, display: Display): Display {
-  if (isAboutMachines(facts, display) || isSubject(display, "entrances")) return display
+/** The display at a step of `fold`. Each workload gets an area in place of the nodes, of which a dead one is kept longer. */
+export function foldedDisplay(facts: ClusterFacts, whole: Display, step: number): Display {
+  const display = step >= fold.services ? { ...whole, facts: [] } : whole
+  const isDue = step >= (facts.hosts.some(hasFailed) ? fold.services : fold.nodes)
+  if (!isDue || isAboutMachines(facts, display) || isSubject(display, "entrances")) return display
   const parts = display.parts.map((part) => (part === "nodes" ? "pods" : part))
   return { ...display, parts: isSubject(display, "namespaces") ? parts : parts.filter((part) => part !== "namespaces") }
 }

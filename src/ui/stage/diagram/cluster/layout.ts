@@ -1,5 +1,5 @@
 import { callLinks } from "../call-links.ts"
-import { densities, fold, foldingScales, level } from "../layout/density.ts"
+import { densities, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
@@ -11,9 +11,9 @@ import { bandHeight, placeBand } from "./band.ts"
 import { placeControlPlane } from "./control-plane-row.ts"
 import { withRole, type ClusterFacts } from "./facts.ts"
 import { flowOf, type Flow } from "./flow.ts"
-import { withoutNodes } from "./folds.ts"
+import { foldedDisplay } from "./folds.ts"
 import { isLaptopOnTop, placeLaptop } from "./laptop.ts"
-import { nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
+import { columnsIn, nodeColumns, placeNodes, workersOf } from "./node-grid.ts"
 import { placeRequestRows } from "./request-rows.ts"
 import { channelId, floorId, requestLinks } from "./request-links.ts"
 import { startLinks } from "./start-links.ts"
@@ -61,7 +61,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : `cards ${facts.openNode?.name}`,
     scales: foldingScales,
-    displayAt: (step, display) => (step >= fold.nodes ? withoutNodes(facts, display) : display),
+    displayAt: (step, display) => foldedDisplay(facts, display, step),
     keptInView: facts.openNode ? [`${facts.openNode.name}:disk`, facts.openNode.name] : [],
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),
@@ -76,7 +76,7 @@ function drawCluster(sheet: Sheet, facts: ClusterFacts): Drawing {
     sheet.shows("nodes") &&
     !facts.overview &&
     workers.length > 0 &&
-    nodeColumns(workers, widthOf(sheet, facts)) === workers.length
+    columnsIn(sheet, workers, widthOf(sheet, facts)) === workers.length
   const flow = flowOf(sheet, facts, { hasOneRowOfNodes, hasAreas: hasAreas(sheet, facts) })
   const heightWith = (extraGap: number): number =>
     sheet.measure((scratch) => placeRows(scratch, facts, flow, extraGap).height)

@@ -5,7 +5,7 @@ import { nodeFooter, nodeHeading, type Worker } from "../cards/node-cards.ts"
 import { podCard, podHeight, podWidthMin } from "../cards/pod-card.ts"
 import { columnsOf, slots, type Area } from "../layout/arrange.ts"
 import { phrase, row, text, type Card } from "../layout/content.ts"
-import { level, textSizeMin } from "../layout/density.ts"
+import { fold, level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import type { Rect } from "../../../widgets/rect.ts"
@@ -72,6 +72,12 @@ export function nodeColumns(workers: readonly Worker[], paneWidth: number): numb
   return columnsOf(workers.length, Math.floor(paneWidth / widthMin))
 }
 
+/** Nodes that could not be folded away stand below each other in a narrow pane, where their text then wraps less. */
+export const columnsIn = (sheet: Sheet, workers: readonly Worker[], paneWidth: number): number =>
+  sheet.fold >= fold.nodes && workers.length <= fewMax && paneWidth < fewMax * widthsMin.ofMany
+    ? 1
+    : nodeColumns(workers, paneWidth)
+
 /** What all nodes have in common, so that they and their Pods look alike. */
 interface NodeStyle {
   readonly gutter: number
@@ -107,7 +113,7 @@ export function placeNodes(sheet: Sheet, facts: ClusterFacts, area: Rect, headro
   const open = facts.openNode?.blockOf(sheet, area.width)
   const all = workersOf(facts)
   const workers = all.filter(({ host }) => host.name !== facts.openNode?.name)
-  const columns = nodeColumns(all, area.width + 2 * sheet.density.margin)
+  const columns = columnsIn(sheet, all, area.width + 2 * sheet.density.margin)
   const rowCount = Math.ceil(workers.length / columns)
   const width = Math.floor((area.width + gap) / columns - gap)
   const gutter = gutterOf(sheet, facts, width)

@@ -14,7 +14,7 @@ import { statusOf } from "../cards/object-card.ts"
 import { sentences } from "../scene.ts"
 import { lineWidth, type Area } from "../layout/arrange.ts"
 import { icon, phrase, present, row, text, type Card } from "../layout/content.ts"
-import { level } from "../layout/density.ts"
+import { fold, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { arrowLength } from "../../../widgets/wires/shape.ts"
@@ -29,7 +29,7 @@ export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "l
 }
 
 /** A machine that is not `wide` has its components below each other. */
-const machineWidth = { min: 128, wide: 272, max: 480 }
+const machineWidth = { min: 118, wide: 272, max: 480 }
 const machineGaps = { narrow: 8, wide: 24 }
 /** Room for an arrow between two components. */
 const arrowGap = 18
@@ -40,6 +40,7 @@ export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
   comfortableWidth: () => 100 + 340 * Math.max(1, facts.etcd.size),
   firstLevel: ({ width }) => (width < facts.etcd.size * machineWidth.wide ? level.dense : level.spacious),
+  scales: foldingScales.filter((scale) => (scale.fold ?? 0) <= fold.extras),
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 
@@ -149,7 +150,9 @@ function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, ar
   const top =
     area.y + padding + sheet.place(heading, { ...headingArea, y: area.y + padding, height: 18 }, host.name).height + 4
   let bottom = top - density.cardGap
-  for (const process of named(...controllers))
+  // Without a quorum, the controllers only wait for etcd.
+  const isFolded = sheet.fold >= fold.extras && facts.etcd.state === "noQuorum"
+  for (const process of named(...controllers).filter(({ condition }) => !isFolded || condition !== "running"))
     bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)
   for (const process of named("kube-apiserver"))
     if (isStacked) bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)

@@ -38,9 +38,9 @@ export const fold = {
   pods: 2,
   /** Healthy workloads, and the control plane. */
   controllers: 3,
-  /** The nodes, so that each Pod's card has a whole line. */
+  /** The nodes go, or stand below each other, so that each Pod's card has a whole line. */
   nodes: 4,
-  /** The Services that no request passes. */
+  /** The Services that no request passes, and the facts that were asked for. */
   services: 5,
 } as const
 

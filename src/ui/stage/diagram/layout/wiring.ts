@@ -56,10 +56,12 @@ function terrainOf({ boxes, rects, width, height }: Placed): Terrain {
 }
 
 function connectionOf(link: Link, rects: Placed["rects"]): Connection | undefined {
-  const { from, to, anchor, heading, lane, label, isOnDemand } = link
+  const { from, to, anchor, heading, lane, label, isOnDemand, purpose } = link
   const [start, end] = [rects.get(anchor ?? from), rects.get(to)]
   const size = label === undefined ? undefined : { width: textWidth(label, labelSize), height: labelSize }
-  return start && end && { from, to, start, end, heading, lane, isOnDemand, labelSize: size }
+  // The ways of requests are the picture. Calls and control are told on the cards too.
+  const isOptional = purpose === "call" || purpose === "control"
+  return start && end && { from, to, start, end, heading, lane, isOnDemand, isOptional, labelSize: size }
 }
 
 /** A link that has an end without a card is left out. */

@@ -3,7 +3,7 @@ import { detailRow } from "../cards/object-card.ts"
 import { arranged, bestOf, fits, type Effort } from "../layered/arrangements.ts"
 import { fittedBlock, stacked, type Block } from "../layout/block.ts"
 import { present, type Card } from "../layout/content.ts"
-import { level, type Scale } from "../layout/density.ts"
+import { fold, level, type Scale } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { sentences } from "../scene.ts"
@@ -17,10 +17,11 @@ import { mapText } from "./text.ts"
 
 const enlargements = [2.2, 2, 1.8, 1.65, 1.5, 1.35, 1.2, 1.1]
 
-/** The map fills a projector by itself. It is first made smaller, then tighter, and only then arranged another way. */
+/** The map fills a projector by itself. It is first made smaller, then tighter, and only then arranged another way. At last, open cards lose their details. */
 const scales: readonly Scale[] = [
   ...enlargements.map((zoom) => ({ level: level.snug, zoom })),
   ...[level.snug, level.tight, level.dense, level.packed].map((each) => ({ level: each, zoom: 1 })),
+  { level: level.packed, zoom: 1, fold: fold.extras },
 ]
 
 export function mapSubject(model: MapModel): Subject {

@@ -53,7 +53,9 @@ function wayBetween({ rects, wires, routing }: Scene, from: string, to: string):
     // Requests come from the top. A Pod's call goes back up to a Service, and takes any side.
     const heading = end.y >= start.y + start.height && !from.startsWith("pods/") ? "down" : undefined
     const drawn = wires.flatMap((wire) => (wire.isOnDemand ? [] : { ...wire, segments: segmentsAlong(wire) }))
-    ways.set(name, routesOf([{ from, to, start, end, heading }], routing.terrain, drawn).flatMap(pointsAlong))
+    const labels = drawn.flatMap(({ labelPlace }) => labelPlace ?? [])
+    const terrain = { ...routing.terrain, obstacles: [...routing.terrain.obstacles, ...labels] }
+    ways.set(name, routesOf([{ from, to, start, end, heading }], terrain, drawn).flatMap(pointsAlong))
   }
   return ways.get(name) ?? []
 }

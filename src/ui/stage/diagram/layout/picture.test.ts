@@ -1,0 +1,133 @@
+// The picture of any cluster is whole, and no line in it crosses a card or a text.
+import * as fc from "fast-check"
+import { describe, expect, test } from "vitest"
+import { caseCount } from "../../../../dev/testing/case-count.ts"
+import { openCatalogue } from "../../../../messages/catalogue.ts"
+import type { Direction } from "../../../../world/scenarios/direction.ts"
+import { displayOf } from "../direction.ts"
+import { sceneOf, type ClusterShape } from "../fixtures/clusters.ts"
+import { boxText } from "../fixtures/facts.ts"
+import { checkPicture } from "../fixtures/picture-faults.ts"
+import { fold } from "./density.ts"
+import { isFault } from "./sheet.ts"
+
+openCatalogue()
+
+const panes = {
+  phone: { width: 390, height: 380 },
+  "laptop beside the editor": { width: 480, height: 370 },
+  "laptop above the terminal": { width: 928, height: 370 },
+  projector: { width: 1920, height: 980 },
+}
+
+async function check(
+  shape: ClusterShape,
+  direction: Direction,
+  pane: { width: number; height: number },
+  named: string[] = [],
+) {
+  const [result] = await checkPicture({
+    ...sceneOf(shape),
+    view: "cluster",
+    display: displayOf(direction),
+    named,
+    panes: { pane },
+  })
+  return result!
+}
+
+const anyCluster: fc.Arbitrary<ClusterShape> = fc.record({
+  nodeCount: fc.integer({ min: 1, max: 6 }),
+  tiers: fc.uniqueArray(
+    fc.record({
+      name: fc.constantFrom("web", "api", "db", "redis-cart", "frontend", "recommendationservice"),
+      pods: fc.array(fc.nat(5), { minLength: 1, maxLength: 8 }),
+      fault: fc.constantFrom(undefined, undefined, undefined, "crash", "selector", "rollout", "pending"),
+    }),
+    { selector: ({ name }) => name, minLength: 1, maxLength: 5 },
+  ),
+  hasRoute: fc.boolean(),
+  hasDeadNode: fc.nat(4).map((n) => n === 4),
+})
+const anyDirection = fc.constantFrom<Direction>(
+  {},
+  { show: ["users", "routes", "services", "nodes", "workloads"] },
+  { show: ["users", "routes", "services", "pods"], facts: ["ips"] },
+)
+
+test("a generated cluster has no line through a card, and hides a fault only if it cannot fit @medium", async () => {
+  await fc.assert(
+    fc.asyncProperty(
+      anyCluster,
+      anyDirection,
+      fc.constantFrom(...Object.values(panes)),
+      async (shape, direction, pane) => {
+        const { layout, faults, hidden } = await check(shape, direction, pane)
+        expect(faults).toEqual([])
+        if (pane === panes.projector) expect(layout.fits).toBe(true)
+        const first = layout.boxes.find((box) => isFault(box) && box.rect.height < pane.height - 16)
+        if (first === layout.boxes.find(isFault)) expect(hidden).not.toContain(first?.subject ?? first?.id)
+      },
+    ),
+    { numRuns: caseCount(1_000, 40) },
+  )
+})
+
+describe("a picture that does not fit", () => {
+  const web = { name: "web", pods: [0, 0, 0, 0, 1, 1, 1, 1, 2, 2, 2, 2] }
+  const shape = { nodeCount: 3, tiers: [web], hasRoute: false, hasDeadNode: false }
+  const lesson: Direction = { show: ["users", "services", "nodes", "workloads"] }
+  const idsOf = ({ layout }: Awaited<ReturnType<typeof check>>) =>
+    layout.boxes.map(({ id }) => id.replace("/default", ""))
+
+  test("folds Pods into slots, and leads the wires and the requests to those", async () => {
+    const { layout, faults } = await check(shape, lesson, { width: 586, height: 250 })
+    const cards = layout.boxes.filter(({ id }) => id.startsWith("slots:"))
+    expect([layout.fits, layout.fold, faults]).toEqual([true, fold.pods, []])
+    expect(cards.map(boxText)).toEqual(Array.from({ length: 3 }, () => "web <ready ready ready ready>"))
+    expect(layout.wires.filter(({ from }) => from.startsWith("services/")).map(({ to }) => to)).toEqual(
+      cards.map(({ id }) => id),
+    )
+    expect(layout.rects.get("pods/default/web-5d7f8c9b4f-x2k10")).toEqual(cards[0]?.rect)
+  })
+
+  test("keeps the card of a Pod that a step names, and of one with a fault", async () => {
+    const result = await check(
+      { ...shape, tiers: [{ ...web, fault: "rollout" }] },
+      lesson,
+      { width: 586, height: 300 },
+      ["pods/default/web-5d7f8c9b4f-x2k10"],
+    )
+    expect([result.layout.fits, idsOf(result).filter((id) => id.startsWith("pods/"))]).toEqual([
+      true,
+      ["pods/web-5d7f8c9b4f-x2k10", "pods/web-5d7f8c9b4f-x2k21"],
+    ])
+  })
+
+  test("keeps a machine that has died, or else lets one of its Pods tell of it", async () => {
+    const [higher, lower] = await Promise.all(
+      [260, 190].map((height) => check({ ...shape, hasDeadNode: true }, lesson, { width: 586, height })),
+    )
+    expect([higher!.layout.fits, idsOf(higher!).includes("group:node-3")]).toEqual([true, true])
+    expect(lower!.layout.boxes.filter(isFault).map(boxText)).toEqual([expect.stringContaining("node-3")])
+  })
+
+  test("ends as the map, with one card for each workload", async () => {
+    const tiers = ["web", "api", "db", "cache", "queue"].map((name) => ({ name, pods: [0, 1, 2] }))
+    const result = await check({ ...shape, tiers }, lesson, { width: 390, height: 200 })
+    expect(result.layout.fits).toBe(true)
+    expect(idsOf(result).toSorted()).toEqual([...tiers.map(({ name }) => `deployments/${name}`), "users"].toSorted())
+  })
+
+  test("on a phone tells old Pods from new ones by their versions and the ends of their names", async () => {
+    const tiers = [{ name: "shop", pods: [0, 1, 2, 2], fault: "rollout" as const }]
+    const { layout } = await check({ ...shape, tiers }, { show: ["users", "nodes", "workloads"] }, panes.phone)
+    const texts = layout.boxes.filter(({ id }) => id.startsWith("pods/")).map(boxText)
+    expect(texts.map((text) => [/\[(.*?)\]/.exec(text)?.[1], /x2k\d+/.exec(text)?.[0]].join(" "))).toEqual([
+      "1.0 x2k10",
+      "1.0 x2k11",
+      "1.0 x2k12",
+      "2.O x2k13",
+    ])
+  })
+})
