@@ -16,7 +16,7 @@ export interface Shares {
 }
 
 const headerHeight = 40
-const timelineHeight = 34
+const timelineHeight = 44
 /** A narrower window has no room for three columns. */
 const wideMin = 1200
 /** Three nodes in a row, with the names of their Pods. */
@@ -25,6 +25,7 @@ const editor = {
   lineHeight: 18,
   columnWidth: 7.2,
   margins: 76,
+  padding: 8,
   widthMin: 360,
   spareLines: 6,
   linesMin: 12,
@@ -57,7 +58,7 @@ function dockHeightOf(panes: Panes, { height }: Size, { pictureHeight, isTermina
 /** The inspector stands below the task, or below the sandbox's editor, which keeps its lines. */
 function drawerHeightOf(panes: Panes, { height }: Size, needs: PaneNeeds): number {
   if (panes.arrangement !== "sandbox") return Math.round(height * 0.52)
-  const editorHeight = needs.editor.barsHeight + editor.linesMin * editor.lineHeight
+  const editorHeight = needs.editor.barsHeight + editor.padding + editor.linesMin * editor.lineHeight
   const room = height - headerHeight - needs.noticeHeight - editorHeight
   return clamp(Math.min(drawerHeightMin, height * 0.2), height * (panes.isEditorEnlarged ? 0.2 : 0.58), room)
 }

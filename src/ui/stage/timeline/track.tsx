@@ -300,7 +300,7 @@ function Playhead() {
       )}
       <div
         aria-hidden="true"
-        className="pointer-events-none absolute top-0 bottom-[11px] w-0"
+        className="pointer-events-none absolute top-0 bottom-[14px] w-0"
         style={{ left: "calc(var(--hand) * 100%)" }}
         data-testid="hand"
       >

@@ -11,6 +11,7 @@ import { courseOf, type Course } from "./course.ts"
 const dotsMax = 90
 const pixelsPerMilli = 0.26
 const travelMillis = { min: 450, max: 1_100 }
+const bounceHeight = 26
 const queueMillis = 150
 const endMillis = { served: 220, lost: 1_100, unknown: 300 }
 /** How long an invisible dot waits to be swept away, before it removes itself. */
@@ -146,7 +147,10 @@ class Dot {
     this.#phase = outcome === "waiting" ? "waiting" : "ending"
     if (outcome === "waiting") return this.#animate([shownAt(end), shownAt(queued)], { duration: queueMillis })
     const isLost = outcome === "lost"
-    const to = isLost ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - 26 } : { ...from, y: end.y + 6 }
+    // A cross bounces back the way it came. Where that way is short or level, it would land on a card's text.
+    const fall = end.y - (this.#course.lastLeg[0]?.y ?? end.y)
+    const bounced = fall > bounceHeight ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - bounceHeight } : from
+    const to = isLost ? bounced : { ...from, y: end.y + 6 }
     const keyframes = [
       shownAt(from),
       { opacity: 1, offset: isLost ? 0.6 : 0 },
