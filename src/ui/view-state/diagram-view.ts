@@ -16,6 +16,8 @@ interface ViewState {
   readonly view: DiagramView
   /** Whether the user, an address or an author has chosen the view. Otherwise it follows the size of the system. */
   readonly isChosen: boolean
+  /** Whether the map may take the place of a Cluster view that does not fit, and whether it has. */
+  readonly fold: "allowed" | "refused" | "folded"
   /** The views that were shown during this activity. */
   readonly visited: readonly DiagramView[]
   readonly minimap: boolean
@@ -40,6 +42,7 @@ interface ViewState {
 export const diagramView = createStore<ViewState>()(() => ({
   view: "cluster",
   isChosen: false,
+  fold: "allowed",
   visited: [],
   minimap: false,
   presenting: false,
@@ -59,14 +62,26 @@ export const useDiagramView = <T>(select: (state: ViewState) => T): T => useStor
 export const offeredViews = diagramViews.filter((view) => !isLive || (view !== "sequence" && view !== "path"))
 
 /** Selects a view by its id. Returns false, and changes nothing, for any other value. */
-export function showView(id: unknown): boolean {
+export function showView(id: unknown, { mayFold = false } = {}): boolean {
   const view = offeredViews.find((each) => each === id)
-  if (view) diagramView.setState(({ visited }) => ({ view, isChosen: true, visited: [...new Set([...visited, view])] }))
+  const fold = mayFold ? "allowed" : "refused"
+  if (view)
+    diagramView.setState(({ visited }) => ({ view, isChosen: true, fold, visited: [...new Set([...visited, view])] }))
   return view !== undefined
 }
 
 /** Shows a view, and leaves the choice open. */
-export const showDefaultView = (view: DiagramView = "cluster"): void => diagramView.setState({ view, isChosen: false })
+export const showDefaultView = (view: DiagramView = "cluster"): void =>
+  diagramView.setState({ view, isChosen: false, fold: "allowed" })
+
+export function foldToMap(): void {
+  const { view, fold } = diagramView.getState()
+  if (view === "cluster" && fold === "allowed") diagramView.setState({ view: "application", fold: "folded" })
+}
+
+export function unfoldMap(): void {
+  if (diagramView.getState().fold === "folded") diagramView.setState({ view: "cluster", fold: "allowed" })
+}
 
 export const forgetVisitedViews = (): void => diagramView.setState({ visited: [] })
 

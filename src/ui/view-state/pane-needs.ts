@@ -1,7 +1,6 @@
 // What each pane needs for its content. `app/layout/share-window.ts` turns this into sizes.
 import { useStore } from "zustand"
 import { createStore } from "zustand/vanilla"
-import { settings } from "./settings.ts"
 import { latestCommand } from "./terminal-activity.ts"
 
 export interface EditorNeed {
@@ -41,31 +40,36 @@ export const reportNoticeHeight = (noticeHeight: number): void => needs.setState
 /** After a key, the panes stay as they are for this long. */
 const typingMillis = 2_000
 let lastKeyAt = -Infinity
-let deferred: ReturnType<typeof setTimeout> | undefined
+let deferred: { readonly height: number; readonly timer: ReturnType<typeof setTimeout> } | undefined
 
-/** Until the next step, the picture's need only grows, so that the panes do not follow each Pod that comes and goes. */
+/** While one cluster is open, the picture's need only grows, so that the panes do not follow each Pod that comes and goes. */
 export function reportPictureNeed(height: number): void {
-  if (height <= needs.getState().pictureHeight) return
-  clearTimeout(deferred)
-  const waitMillis = lastKeyAt + typingMillis - performance.now()
-  if (waitMillis > 0) deferred = setTimeout(() => reportPictureNeed(height), waitMillis)
-  else needs.setState({ pictureHeight: height })
+  if (height <= Math.max(needs.getState().pictureHeight, deferred?.height ?? 0)) return
+  const apply = (): void => {
+    const waitMillis = lastKeyAt + typingMillis - performance.now()
+    deferred = waitMillis > 0 ? { height, timer: setTimeout(apply, waitMillis) } : undefined
+    if (!deferred) needs.setState({ pictureHeight: height })
+  }
+  clearTimeout(deferred?.timer)
+  apply()
 }
 
-/** Follows the keyboard, the terminal and the steps. Returns a function that stops. */
+/** Call when another cluster opens. */
+export function forgetPictureNeed(): void {
+  clearTimeout(deferred?.timer)
+  deferred = undefined
+  needs.setState({ pictureHeight: 0 })
+}
+
+/** Follows the keyboard and the terminal. Returns a function that stops. */
 export function trackPaneNeeds(): () => void {
   const onKey = (): void => void (lastKeyAt = performance.now())
   addEventListener("keydown", onKey, true)
-  const subscriptions = [
-    latestCommand.subscribe(() => needs.getState().isTerminalUsed || needs.setState({ isTerminalUsed: true })),
-    settings.subscribe(({ layout }, before) => {
-      if (layout === before.layout) return
-      clearTimeout(deferred)
-      needs.setState({ pictureHeight: 0 })
-    }),
-  ]
+  const unsubscribe = latestCommand.subscribe(
+    () => needs.getState().isTerminalUsed || needs.setState({ isTerminalUsed: true }),
+  )
   return () => {
     removeEventListener("keydown", onKey, true)
-    for (const unsubscribe of subscriptions) unsubscribe()
+    unsubscribe()
   }
 }

@@ -49,8 +49,8 @@ export function noteClusterChange(): void {
 }
 
 /**
- * Lets motion rest from now on, and returns a function that ends this. An embed does not call it, because it cannot see
- * its reader's input on the page around it.
+ * Lets motion rest from now on, and returns a function that ends this. An embed and a served cluster do not call it,
+ * because their user's input goes to the page around them, or to another window.
  */
 export function watchPresence(): () => void {
   const listening = new AbortController()

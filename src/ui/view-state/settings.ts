@@ -34,19 +34,16 @@ export type Narration = (typeof narrationLevels)[number]
 
 /** The sizes that the user can set. */
 const sizedPanes = [
-  // The text column: of a task, of the sandbox, and of a project or an exam, beside its editor (`files`).
-  "reader",
-  "sandbox",
-  "brief",
-  "files",
-  // The width of a lesson's editor, and that of the Browser pane.
-  "manifest",
+  "reader", // The text column of a task
+  "sandbox", // The text column of the sandbox
+  "brief", // The text column of a project or an exam
+  "files", // The editor of a project or an exam
+  "manifest", // The editor of a lesson
   "browser",
-  // The heights of the inspector and the terminal, and of the Browser pane below an exam's editor or a lesson's.
-  "panel",
+  "panel", // The inspector
   "dock",
-  "editor",
-  "site",
+  "editor", // The Browser pane below an exam's editor
+  "site", // The Browser pane below any other editor
 ] as const
 export type SizedPane = (typeof sizedPanes)[number]
 

@@ -130,6 +130,8 @@ export interface GraphObject extends PodMarks {
   readonly image?: string | undefined
   /** The tag of that image. */
   readonly version?: string | undefined
+  /** The place of that version among those of the image, which gives it its colour. The first has none, or 0. */
+  readonly versionIndex?: number | undefined
   readonly detail?: Fact | undefined
   readonly problem?: Fact | undefined
   /** The affinity or spread constraint that limits where a Pod can run. */
@@ -179,7 +181,7 @@ export interface GraphObject extends PodMarks {
 }
 
 /** A Pod that counts towards what its controller wants. */
-export interface Slot extends Pick<GraphObject, "look" | "version"> {
+export interface Slot extends Pick<GraphObject, "look" | "versionIndex"> {
   readonly pod: string
   /** Set if the controller has only just created it. */
   readonly isNew?: true

@@ -17,6 +17,8 @@ import { viewDegradations } from "./degradations.ts"
 import { desiredPods } from "./desired-pods.ts"
 import { deliveryFacts } from "./graph/delivery.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { readyImagesIn } from "./graph/versions.ts"
+import { journalOf } from "../../world/cluster/journal/journal.ts"
 import { haveSameTables } from "./graph/service-rules.ts"
 import { HistoryFeed } from "./history/history-feed.ts"
 import { viewDockerContainers, viewImages } from "./images.ts"
@@ -206,6 +208,7 @@ export class DiagramFeed {
               cluster,
               delivery,
               tables,
+              readyImages: readyImagesIn(journalOf(kernel)),
               pushed: machines.images?.["registry"],
               instant: kernel.setup.epochMicros + kernel.now,
               strain,

@@ -7,6 +7,8 @@ import type { ShardedWorld } from "../shards/sharded-world.ts"
 import { viewEtcd } from "./control-plane-view.ts"
 import { deliveryFacts } from "./graph/delivery.ts"
 import { viewGraph } from "./graph/graph.ts"
+import { readyImagesIn } from "./graph/versions.ts"
+import { journalOf } from "../../world/cluster/journal/journal.ts"
 import { createMapFeed } from "./map/map-feed.on-demand.ts"
 import { MarkFeed } from "./marks/mark-feed.ts"
 import { ObjectTracker } from "./object-changes.ts"
@@ -56,7 +58,12 @@ export class OtherBranch {
     }
     const { visits, tallies } = new VisitFeed().take(kernel, objects, { shows: "ways", withCauses: false, speed: 0 })
     const cluster = cardSnapshot(kernel)
-    const graph = viewGraph(objects, hiddenNamespaces, {}, { cluster, delivery: deliveryFacts(kernel) })
+    const graph = viewGraph(
+      objects,
+      hiddenNamespaces,
+      {},
+      { cluster, delivery: deliveryFacts(kernel), readyImages: readyImagesIn(journalOf(kernel)) },
+    )
     const still = { traffic: noTraffic, speed: 0, wallMillis: 0 }
     const map = request.parts.includes("map") && createMapFeed().take({ ...request, ...still, objects, cluster, graph })
     return {

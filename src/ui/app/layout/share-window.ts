@@ -77,14 +77,17 @@ export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenP
 
   const { lines, columns: characters, barsHeight } = needs.editor
   const textWidth = editor.margins + characters * editor.columnWidth
-  const editorWidth = clamp(editor.widthMin, textWidth, Math.min(640, width * 0.35, stageWidth - pictureWidthMin))
+  const editorWidthMax = Math.min(640, width * 0.33, stageWidth - pictureWidthMin)
+  const editorWidth = clamp(editor.widthMin, textWidth, editorWidthMax)
   const textHeight = editor.lineHeight * clamp(editor.linesMin, lines + editor.spareLines, Infinity)
   const editorHeightMax = Math.max(barsHeight + editor.linesMax * editor.lineHeight, height * 0.6)
 
   const hasEditorBeside = isOpen("editor") && (editorPlace === "files" || editorPlace === "beside-diagram")
   const browserWidth = clamp(browserMin.width, width * (panes.arrangement === "project" ? 0.18 : 0.25), 500)
+  // The Browser would lose its page in a move, so its place does not depend on the open file.
   const isCrowded =
-    hasEditorBeside && (editorPlace === "beside-diagram" || stageWidth - editorWidth - browserWidth < pictureWidthMin)
+    hasEditorBeside &&
+    (editorPlace === "beside-diagram" || stageWidth - editorWidthMax - browserWidth < pictureWidthMin)
   return {
     editorPlace,
     browserPlace: !isCrowded ? "beside-diagram" : isOpen("dock") ? "beside-dock" : "below-editor",

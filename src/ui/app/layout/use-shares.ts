@@ -1,4 +1,5 @@
 import { useSyncExternalStore } from "react"
+import { useShallow } from "zustand/react/shallow"
 import { usePaneNeeds } from "../../view-state/pane-needs.ts"
 import { useSettings } from "../../view-state/settings.ts"
 import { shareWindow, type Shares } from "./share-window.ts"
@@ -12,7 +13,18 @@ function onResize(listener: () => void): () => void {
 export function useShares(): Shares {
   const width = useSyncExternalStore(onResize, () => innerWidth)
   const height = useSyncExternalStore(onResize, () => innerHeight)
-  const panes = useSettings((state) => state)
+  const panes = useSettings(
+    useShallow(({ arrangement, layout, choices, closedTabs, isEditorEnlarged, maximized, hiddenPanes, sizes }) => ({
+      arrangement,
+      layout,
+      choices,
+      closedTabs,
+      isEditorEnlarged,
+      maximized,
+      hiddenPanes,
+      sizes,
+    })),
+  )
   const shares = shareWindow({ width, height }, panes, usePaneNeeds())
   return { ...shares, sizes: { ...shares.sizes, ...panes.sizes } }
 }

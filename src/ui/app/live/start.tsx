@@ -6,7 +6,6 @@ import { connect } from "../../cluster/engine/connection.ts"
 import { prefetchComponents } from "../../widgets/lazy.tsx"
 import { App } from "../layout/app.tsx"
 import { listenForShortcuts } from "../../tools/actions/shortcuts.ts"
-import { watchPresence } from "../../view-state/presence.ts"
 import { syncTheme } from "../../view-state/theme.ts"
 import { tolerateTranslator } from "../../platform/translator.ts"
 import { startMessages } from "../../widgets/text.ts"
@@ -44,7 +43,6 @@ export function startLivePage(): void {
   listenForShortcuts()
   setRouter(liveRoutes)
   void navigate({ type: "sandbox" })
-  watchPresence()
   connect(openSocketEngine())
   // The address of a restarted server may differ only in its token, and then the browser does not load it.
   addEventListener("hashchange", () => location.reload())

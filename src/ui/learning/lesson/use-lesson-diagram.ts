@@ -20,7 +20,7 @@ export function useLessonDiagram(lesson: Lesson, walk: LessonState, part: Part):
   // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. The switch
   // happens once per such step, so the reader can then choose another view.
   const viewSource = lesson.steps.slice(0, walk.open).findLast((step) => step.view) ?? lesson
-  useEffect(() => void showView(viewSource.view), [viewSource])
+  useEffect(() => void showView(viewSource.view, { mayFold: true }), [viewSource])
   useEffect(() => {
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) moveSelection(spotlight)
   }, [viewSource, spotlight])

@@ -7,6 +7,7 @@ import { OrphanedNodes } from "../machines/orphaned-nodes.tsx"
 import { Caption } from "./caption.tsx"
 import { trackCaptions } from "./captions.ts"
 import { ClusterView } from "./cluster/cluster-view.tsx"
+import { MapUnfold } from "./cluster/map-fold.tsx"
 import { Enlarged } from "./enlarged.tsx"
 import { useFocus } from "../../view-state/diagram-focus.ts"
 import { trackPlacement } from "./placement.ts"
@@ -75,6 +76,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
   // The sandbox says what an action caused, and leaves other messages to the views that are about them.
   const isSandbox = useScreen(({ type }) => type === "sandbox") && !isEmbedded
   useDirectionSource("sandbox", isSandbox && view === "cluster" ? { messages: "writes", wording: "plain" } : undefined)
+  const isFolded = useDiagramView(({ fold }) => fold === "folded")
   const wantsPair = useDiagramView((state) => state.sideBySide)
   const hasMenu = useFocus(({ menu }) => menu !== undefined)
   const error = useWorld(({ diagram }) => diagram.error)
@@ -145,6 +147,7 @@ export function Diagram({ hasToolbar = true }: { readonly hasToolbar?: boolean }
               )}
             </KnowledgeGate>
           </Boundary>
+          {isFolded && <MapUnfold />}
         </div>
         {showsPanels && <Panels panels={panels} request={request} isAlone={isOnlyPanels} />}
       </div>

@@ -4,11 +4,10 @@ import { isSystemNamespace } from "../../cluster/engine/addon-namespaces.ts"
 import { follow } from "../../cluster/engine/connection.ts"
 import { useShowsOnlyListed } from "../../cluster/engine/policy.ts"
 import { useWorld, world } from "../../cluster/engine/world.ts"
-import { currentScreen, useScreen } from "../../navigation/navigate.ts"
-import { diagramView, showDefaultView, showView, useDiagramView } from "../../view-state/diagram-view.ts"
+import { useScreen } from "../../navigation/navigate.ts"
+import { diagramView, showDefaultView, unfoldMap, useDiagramView } from "../../view-state/diagram-view.ts"
 import { forgetOpenedCards } from "../../view-state/opened-cards.ts"
-import { settings } from "../../view-state/settings.ts"
-import { forgetVersions } from "./cards/colours.ts"
+import { forgetPictureNeed } from "../../view-state/pane-needs.ts"
 import { useDirection } from "./direction.ts"
 
 /** The Cluster view draws each workload three times, and is hard to read with more than this. */
@@ -31,35 +30,17 @@ export function useMapForLargeSystems(): void {
     ({ diagram }) => showsCalls && (diagram.graph?.objects.filter(isOwnWorkload).length ?? 0) > clusterWorkloadsMax,
   )
   useEffect(() => {
-    if (isChosen || isStepFolded || !(isLarge || isDirected)) return
+    if (isChosen || !(isLarge || isDirected)) return
     showDefaultView(isDirected ? "cluster" : "application")
     // The command that made the system large runs in slow motion, for messages that the map does not draw.
     if (!isDirected) follow(false)
   }, [isChosen, isLarge, isDirected])
 }
 
-/** Whether the current step of a lesson has had its Cluster view replaced. The learner can then choose that again. */
-let isStepFolded = false
-
-/** Shows the map in place of a Cluster view that does not fit, unless the user has chosen that view. */
-export function foldToMap(): void {
-  const isLesson = currentScreen().type === "lesson"
-  if (isLesson ? isStepFolded : diagramView.getState().isChosen) return
-  isStepFolded = isLesson
-  showDefaultView("application")
-  follow(false)
-}
-
-// The next step has another picture, and other room for it.
-settings.subscribe(({ layout }, before) => {
-  if (layout === before.layout || !isStepFolded) return
-  isStepFolded = false
-  if (!diagramView.getState().isChosen) showView("cluster")
-})
-
 world.subscribe(({ booted }, before) => {
   if (booted === before.booted) return
   forgetOpenedCards()
-  forgetVersions()
+  forgetPictureNeed()
+  unfoldMap()
   if (!diagramView.getState().isChosen) showDefaultView()
 })

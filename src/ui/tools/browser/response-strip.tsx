@@ -1,6 +1,6 @@
 import { memo, useState, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
-import { hashString } from "../../../core/base/hash.ts"
+import { versionColour } from "../../widgets/version-colour.ts"
 import { hasFailed, type Visit } from "../../../worker/protocol/browser.ts"
 import { useText } from "../../widgets/text.ts"
 import { resultText, serverOf, versionOf } from "./visit-text.ts"
@@ -13,14 +13,17 @@ const lanesMax = 7
 /** The visits that are still added after a step has ended, to show its result. */
 const visitsAfterStep = 5
 
-/** None is red, which marks a failure. */
-const versionColors = ["#3b82f6", "#10b981", "#8b5cf6", "#06b6d4", "#84a31c", "#d19a0b", "#64748b"]
-
-/** A version keeps its colour, and consecutive versions differ. */
-function colorOf(version: string): string | undefined {
-  const [major = 0, minor = 0, patch = 0] = version.match(/\d{1,6}/g)?.map(Number) ?? []
-  const index = /^v?\d[\d.]*$/.test(version) ? major + 6 + minor * 3 + patch * 5 : hashString(version) >>> 0
-  return versionColors[index % versionColors.length]
+/** Returns the colour that a visit's version has in the diagram. One that is not drawn counts from the first visit. */
+function useVersionColours(visits: readonly Visit[]): (visit: Visit) => string {
+  const objects = useWorld(({ diagram }) => diagram.graph?.objects)
+  const versions = [...new Set(visits.filter((visit) => !hasFailed(visit)).map(versionOf))]
+  const indexOf = (version: string): number => {
+    const servers = visits.filter((visit) => versionOf(visit) === version).map(({ origin }) => `pods/${origin?.pod}`)
+    const drawn = objects?.find(({ key }) => servers.includes(key)) ?? objects?.find((each) => each.version === version)
+    return drawn ? (drawn.versionIndex ?? 0) : versions.indexOf(version)
+  }
+  const colours = new Map(versions.map((version) => [version, versionColour(indexOf(version))]))
+  return (visit) => colours.get(versionOf(visit)) ?? versionColour(0)
 }
 
 const siteOf = (visit: Visit | undefined): string | undefined => visit?.url.split("/", 3).join("/")
@@ -69,6 +72,7 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
   const recent = fitting(visits)
   const held = useHeldVisits(recent)
   const shown = held ?? recent
+  const colourOf = useVersionColours(shown)
   const isFolded = groupBy(shown, laneOf).size > rowsMax
   const lanes = [...groupBy(shown, isFolded ? foldedLaneOf : laneOf)].toSorted(([a], [b]) => a.localeCompare(b))
   return (
@@ -126,7 +130,7 @@ const Cell = memo(function Cell({ visit }: { readonly visit: Visit | undefined }
     <span
       title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
       className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px] forced-colors:bg-text!"}
-      style={{ background: hasFailed(visit) ? undefined : colorOf(versionOf(visit)) }}
+      style={{ background: hasFailed(visit) ? undefined : colourOf(visit) }}
     />
   )
 })

@@ -3,7 +3,7 @@ import { expect, test } from "vitest"
 import { caseCount } from "../../../dev/testing/case-count.ts"
 import { overlaps, widened, type Rect } from "../rect.ts"
 import { routesOf } from "./router.ts"
-import { arrowheadOf, pathOf, pointsAlong, type Shape } from "./shape.ts"
+import type { Shape } from "./shape.ts"
 import { isClearOf, lengthShared, segmentsAlong, type Connection } from "./terrain.ts"
 
 const card = (x: number, y: number, width = 100, height = 30): Rect => ({ x, y, width, height })
@@ -60,17 +60,17 @@ test("a label that has no free place is left out", () => {
     picture({ a: card(20, 20, 100, 90), b: card(120 + gap, 20, 100, 90) }, [
       { way: "a b", labelSize: { width: 40, height: 12 } },
     ])[0]?.labelPlace
-  expect([labelled(60), labelled(20)]).toEqual([{ x: 130, y: 49, width: 40, height: 12 }, undefined])
+  expect([labelled(60), labelled(20)]).toEqual([{ x: 130, y: 48, width: 40, height: 12 }, undefined])
 })
 
-test("no wire crosses a card or a label", () => {
+test("no wire crosses a card or a label", async () => {
   const anyLink = fc.record({
     from: fc.nat(11),
     to: fc.nat(11),
     heading: fc.constantFrom("down", "up", "across", undefined),
   })
   const anyWidths = fc.array(fc.integer({ min: 50, max: 125 }), { minLength: 12, maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(anyWidths, fc.array(anyLink, { maxLength: 8 }), (widths, random) => {
       const cards = widths.map((width, i) => card(20 + (i % 4) * 140, 20 + Math.floor(i / 4) * 60, width))
       const links = random

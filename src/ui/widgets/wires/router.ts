@@ -22,8 +22,8 @@ import type { Connection, Drawn, Terrain } from "./terrain.ts"
 
 export interface Route extends Shape {
   readonly labelPlace?: Rect | undefined
-  /** Set for an optional wire that found no room of its own. */
-  readonly isOnDemand?: boolean | undefined
+  /** Set for an optional wire that found no room of its own. Other wires do not avoid it. */
+  readonly isCrowded?: boolean | undefined
 }
 
 /** Returns a route for each connection, in their order. `existing` has the wires that the picture has already. */
@@ -37,12 +37,12 @@ export function routesOf(
   let grid: Grid | undefined
   const settle = (connection: Connection, shape: Shape | undefined): void => {
     if (!shape) return
-    const { from, to, isOnDemand, isOptional } = connection
+    const { from, to, isOptional } = connection
     const wire = { from, to, segments: segmentsAlong(shape) }
     const unrelated = drawn.filter((other) => other.from !== from && other.to !== to)
-    const isCrowded = isOptional && !isOnDemand && lengthShared(wire.segments, unrelated) > sharedLengthMax
-    shapes.set(connection, isCrowded ? { ...shape, isOnDemand: true } : shape)
-    if (isOnDemand || isCrowded) return
+    const isCrowded = isOptional && lengthShared(wire.segments, unrelated) > sharedLengthMax
+    shapes.set(connection, isCrowded ? { ...shape, isCrowded } : shape)
+    if (isCrowded) return
     drawn.push(wire)
     grid?.add(wire)
   }
@@ -57,7 +57,7 @@ export function routesOf(
   const obstacles = [...terrain.obstacles]
   const segments = drawn.flatMap((wire) => wire.segments)
   return connections.map((connection) => {
-    const { labelSize, isOnDemand } = connection
+    const { labelSize } = connection
     const shape: Route = shapes.get(connection) ?? { points: [] }
     const labelPlace =
       labelSize &&
@@ -66,7 +66,7 @@ export function routesOf(
         { ...terrain, obstacles: [...obstacles, ...framesInTheWay(connection, terrain)] },
         [...segments, ...segmentsAlong(shape)],
       )
-    if (labelPlace && !isOnDemand && !shape.isOnDemand) obstacles.push(labelPlace)
+    if (labelPlace && !shape.isCrowded) obstacles.push(labelPlace)
     return labelPlace ? { ...shape, labelPlace } : shape
   })
 }

@@ -27,9 +27,7 @@ export interface Connection extends Ends {
   /** A way that the layout has kept free. */
   readonly lane?: Shape | undefined
   readonly labelSize?: Size | undefined
-  /** It is rarely drawn, so other wires need not avoid it. */
-  readonly isOnDemand?: boolean | undefined
-  /** It is better drawn only on demand than on top of another wire. */
+  /** It is better left out than drawn on top of another wire. */
   readonly isOptional?: boolean | undefined
 }
 

@@ -5,7 +5,7 @@ import type { ApiObject } from "../../../core/api/meta.ts"
 import type { JsonObject } from "../../../core/base/json.ts"
 import { yamlObject } from "../../../dev/testing/yaml-object.ts"
 import type { GraphObject, HeldImage } from "../../protocol/diagram.ts"
-import { selectorOf, imageAndVersionOf, withBuilds, withMovedTags } from "./desired-state.ts"
+import { selectorOf, withBuilds, withMovedTags } from "./desired-state.ts"
 import { fieldsText } from "./fields-text.ts"
 import { horizontalPodAutoscaler } from "./kinds/horizontal-pod-autoscaler.ts"
 import { persistentVolumeClaim } from "./kinds/persistent-volume.ts"
@@ -108,16 +108,10 @@ describe("a Pod's version", () => {
   const card = (workload: string, digests: string, detail?: string) =>
     ({ key: "pod", workload, version: "1", facts: { digests }, detail }) as GraphObject
 
-  test("is its tag, unless that is latest", () => {
-    const versions = ["a:5000/web:2", "web:latest", "web"].map((image) =>
-      imageAndVersionOf({ containers: [{ name: "c", image }] }),
-    )
-    expect(versions).toEqual([{ image: "web", version: "2" }, { image: "web" }, { image: "web" }])
-  })
-
   test("has a digest only if its workload runs another build of that tag", () => {
     const cards = [card("web", "aaaa1"), card("web", "bbbb1"), card("db", "cccc1"), card("db", "cccc1")]
     expect(withBuilds(cards).map(({ version }) => version)).toEqual(["1@aaaa", "1@bbbb", "1", "1"])
+    expect(withBuilds(cards).map(({ versionIndex = 0 }) => versionIndex)).toEqual([0, 1, 0, 0])
   })
 
   test("is said to have moved if the registry has another image, and there is no other note", () => {

@@ -7,22 +7,13 @@ import { parseInstant } from "../../../core/base/instant.ts"
 import { seconds } from "../../../core/base/time.ts"
 import type { GraphObject, HeldImage, Slot } from "../../protocol/diagram.ts"
 import { podKey, type ObjectIndex } from "./object-index.ts"
-import { shortImage } from "./replicas.ts"
 
 /** How long a Pod counts as new, so that a reader can still see who started it. Its controller's first Pods need less. */
 const newSpans = { first: seconds(12), later: seconds(30) }
 /** A Pod that is this much older than the next one was started for another reason. */
 const batchGap = seconds(10)
 
-/** The name and the tag of the first container's image. The tag `latest` says nothing. */
-export function imageAndVersionOf(
-  spec: Pick<Pod["spec"], "containers"> | undefined,
-): Pick<GraphObject, "image" | "version"> {
-  const [image, tag] = shortImage(spec?.containers[0]?.image).split(":")
-  return { image: image || undefined, version: tag === "latest" ? undefined : tag }
-}
-
-/** Where one tag of a workload stands for several images, their digests tell them apart. */
+/** Where one tag of a workload stands for several images, their digests tell them apart. The oldest Pod comes first. */
 export function withBuilds(objects: readonly GraphObject[]): readonly GraphObject[] {
   const tagOf = ({ workload, version }: GraphObject): string => `${workload} ${version}`
   const running = groupBy(
@@ -31,8 +22,10 @@ export function withBuilds(objects: readonly GraphObject[]): readonly GraphObjec
   )
   return objects.map((object) => {
     const digest = object.facts?.digests.slice(0, 4)
-    const hasOtherBuild = digest && running.get(tagOf(object))?.some(({ facts }) => !facts?.digests.startsWith(digest))
-    return hasOtherBuild ? { ...object, version: `${object.version ?? ""}@${digest}` } : object
+    const builds = [...new Set(running.get(tagOf(object))?.map(({ facts }) => facts?.digests.slice(0, 4)))]
+    if (!digest || builds.length < 2) return object
+    const versionIndex = (object.versionIndex ?? 0) + builds.indexOf(digest)
+    return { ...object, version: `${object.version ?? ""}@${digest}`, versionIndex }
   })
 }
 
@@ -93,7 +86,7 @@ export function withSlots(
   const undrawn = index.pods.filter((pod) => isActive(pod) && !drawn.has(podKey(pod)))
   const incomplete = new Set(undrawn.flatMap((pod) => index.ancestry(podKey(pod))))
   const podsOf = groupBy(owned, ({ owner }) => owner)
-  const slotOf = (owner: string, batch: ReadonlySet<string>, { key, look, version, pod }: GraphObject): Slot => {
+  const slotOf = (owner: string, batch: ReadonlySet<string>, { key, look, versionIndex, pod }: GraphObject): Slot => {
     const created = createdAt(index, key)
     const isFirst = look === "ready" && created - createdAt(index, owner) < seconds(5)
     // The kubelet restarts a container, and the controller has no part in it.
@@ -101,7 +94,7 @@ export function withSlots(
     return {
       pod: key,
       look,
-      version,
+      ...(versionIndex !== undefined && { versionIndex }),
       ...(isNew && { isNew }),
       ...(isNew && batch.has(key) && { isLatest: true }),
       ...(pod?.node === "" && { isUnscheduled: true }),

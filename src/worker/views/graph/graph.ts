@@ -17,7 +17,7 @@ import { withPortlessEndpoints } from "./closed-port.ts"
 import type { GraphKind, Reference } from "./contract.ts"
 import { deletionOf, terminatingFrames } from "./deletion.ts"
 import { isApplicationKey, withDelivery, type DeliveryFacts } from "./delivery.ts"
-import { imageAndVersionOf, selectorOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
+import { selectorOf, withBuilds, withMovedTags, withSlots } from "./desired-state.ts"
 import { diagnosed } from "./diagnosed.ts"
 import { withHelmReleases } from "./helm-releases.ts"
 import { customResource } from "./kinds/custom-resource.ts"
@@ -26,6 +26,7 @@ import { hiddenAddonPermissions } from "./kinds/rbac.ts"
 import { withPodLoads } from "./load.ts"
 import { ObjectIndex, pluralOf } from "./object-index.ts"
 import { edgesByRules } from "./service-rules.ts"
+import { imageVersionOf, withVersionIndexes, type ImageVersion } from "./versions.ts"
 
 /** The Cluster view draws up to 200 Pods, plus the control plane's mirror Pods. */
 export const podsMax = 220
@@ -47,6 +48,8 @@ interface GraphOptions extends Pick<
   readonly tables?: ReadonlyMap<string, Tables> | undefined
   /** The images in the registry, if they are drawn. */
   readonly pushed?: readonly HeldImage[] | undefined
+  /** See `readyImagesIn`. */
+  readonly readyImages?: readonly ImageVersion[] | undefined
   /** The time of day. */
   readonly instant?: number | undefined
   readonly activityOf?: ((pods: readonly Pod[]) => PodActivity) | undefined
@@ -74,6 +77,7 @@ export function viewGraph(
     delivery,
     tables = new Map(),
     pushed = [],
+    readyImages = [],
     instant,
     strain,
     activityOf,
@@ -121,7 +125,9 @@ export function viewGraph(
     ? declared.objects
     : withMovedTags(runtime ? withPortlessEndpoints(declared, index, runtime) : declared.objects, index, pushed)
   const connected = {
-    objects: withoutPods ? declared.objects : withSlots(withBuilds(explained), index, instant),
+    objects: withoutPods
+      ? declared.objects
+      : withSlots(withBuilds(withVersionIndexes(explained, readyImages)), index, instant),
     edges: edgesByRules(declared, inContact),
   }
   const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)
@@ -204,7 +210,7 @@ export function describeObject(key: string, objects: ObjectTracker, index: Objec
       role,
       look: view.look,
       workload,
-      ...(kind !== customResource && imageAndVersionOf(podSpecOf(source))),
+      ...(kind !== customResource && imageVersionOf(podSpecOf(source)?.containers[0]?.image)),
       ...(isController && kind !== customResource && content.wanted !== undefined && { selector: selectorOf(source) }),
       ...content,
       ...deletionOf(source, content.status),

@@ -20,6 +20,7 @@ import { useFocus } from "../../../view-state/diagram-focus.ts"
 import { useHighlight } from "../highlight.ts"
 import { present } from "../layout/content.ts"
 import { essentialsOf, type Layout, type Subject } from "../layout/layout.ts"
+import { routed } from "../layout/wiring.ts"
 import { groupId } from "../layout/sheet.ts"
 import { idsNamed, useExistingKeys, useNamedKeys } from "../named.ts"
 import { boundsOf, type Rect, type Size } from "../../../widgets/rect.ts"
@@ -178,7 +179,10 @@ function Flow({ subject, heightHint, paintedOf, gestures = {}, children, width, 
   })
   const nodes = useNodes(layout, painted, namedIds, isReadOnly, hasMouse ? gestures.connects : undefined)
   const end = useEndInFocus(layout.wires)
-  const wires = useMemo(() => layout.wires.filter((wire) => isDrawn(wire, end)), [layout, end])
+  const wires = useMemo(
+    () => layout.wires.filter((wire) => isDrawn(wire, end)).map((wire) => routed(wire, layout)),
+    [layout, end],
+  )
   const edges = useReused(useMemo(() => edgesOf(wires, end), [wires, end]))
 
   const overflows = bounds.width > paneWidth + 1 || bounds.height > paneHeight + 1

@@ -29,7 +29,7 @@ import {
   Users,
   type LucideIcon,
 } from "lucide-react"
-import { use, type CSSProperties, type ReactNode } from "react"
+import { use, type ReactNode } from "react"
 import { unreachable } from "../../../../core/base/assert.ts"
 import { act } from "../../../cluster/engine/connection.ts"
 import { SeenAge } from "../../../tools/knowledge/seen-age.tsx"
@@ -39,7 +39,7 @@ import { HeartbeatAge, HeartbeatRing, HeartbeatSilence } from "../cards/heartbea
 import { ProbeResults } from "../cards/probe-span.tsx"
 import { Countdown, Steps } from "../cards/progress-spans.tsx"
 import type { BadgeSpan, IconName, Span, Tone } from "../layout/content.ts"
-import { spanWidth, statusSize } from "../layout/typeset.ts"
+import { statusSize } from "../layout/typeset.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { EtcdRevision } from "../cards/etcd-revision.tsx"
 import { useCan } from "../../../cluster/engine/policy.ts"

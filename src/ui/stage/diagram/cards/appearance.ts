@@ -3,8 +3,8 @@ import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphObject, ObjectGraph, Role } from "../../../../worker/protocol/diagram.ts"
 import type { Text } from "../../../../messages/format.ts"
 import { useText } from "../../../widgets/text.ts"
+import { versionColour } from "../../../widgets/version-colour.ts"
 import { factText, sentences } from "../scene.ts"
-import { imageOf, versionColours } from "./colours.ts"
 import { countsText } from "./slots.ts"
 import { loadText } from "./load-gauge.ts"
 
@@ -23,6 +23,11 @@ export interface Appearance {
 
 const edgesDescribedMax = 8
 const versionedRoles: readonly Role[] = ["pod", "revision", "workload"]
+
+const colourOf = ({ versionIndex = 0 }: Pick<GraphObject, "versionIndex">): string => versionColour(versionIndex)
+
+/** An object without an image, such as a custom resource, stands for itself. */
+const imageOf = ({ image, workload }: GraphObject): string => image ?? workload
 
 function describe(
   t: Text,
@@ -70,7 +75,6 @@ const descriptions = new WeakMap<GraphObject, string>()
 
 /** The appearance of each object, in the graph's order. */
 export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, Appearance> {
-  const colourOf = versionColours(graph)
   const objects = new Map(graph.objects.map((object) => [object.key, object]))
   const edgesFrom = groupBy(graph.edges, ({ from }) => from)
   const callsFrom = groupBy(graph.calls ?? [], ({ from }) => from)
@@ -96,8 +100,8 @@ export function appearancesOf(t: Text, graph: ObjectGraph): ReadonlyMap<string, 
     const release = version && t("views>object>version", { version })
     return {
       object,
-      colour: !missing && versionedRoles.includes(role) ? colourOf(object, version) : undefined,
-      slotColours: object.slots?.map((slot) => colourOf(object, slot.version)),
+      colour: !missing && versionedRoles.includes(role) ? colourOf(object) : undefined,
+      slotColours: object.slots?.map(colourOf),
       hasOtherVersions: (versions.get(imageOf(object)) ?? []).some((each) => each.version !== version),
       description: sentences(description, ...relations, more, ...calls, shortfall, release),
     }

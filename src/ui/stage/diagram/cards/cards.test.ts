@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, test } from "vitest"
+import { describe, expect, test } from "vitest"
 import { micros } from "../../../../core/base/time.ts"
 import { openCatalogue } from "../../../../messages/catalogue.ts"
 import { translateMessage as t } from "../../../../messages/format.ts"
@@ -24,7 +24,6 @@ import { markRequestOf } from "../mark-request.ts"
 import { cloudBalancerCard, portCard, portsCard, tunnelCard } from "../visits/entrance-cards.ts"
 import { sourceCards } from "../visits/source-card.ts"
 import { appearancesOf, type Appearance } from "./appearance.ts"
-import { forgetVersions } from "./colours.ts"
 import { loadGauge, loadText } from "./load-gauge.ts"
 import { memoryRow, memoryText } from "./memory-gauge.ts"
 import { nodeMarkRows, nodeMarkSentences } from "./node-marks.ts"
@@ -360,49 +359,12 @@ describe("the card of another object", () => {
   })
 })
 
-describe("colours", () => {
-  beforeEach(forgetVersions)
-  const coloursOf = (...objects: GraphObject[]) =>
-    [...appearancesOf(t, graphOf(objects)).values()].map(
-      ({ colour }) => ["blue", "green", "purple"][Number(/\d/.exec(colour ?? "")?.[0])],
-    )
-  const running = (name: string, image: string, version: string, more: Partial<GraphObject> = {}) =>
-    podOf(name, "node-1", { image, version, ...more })
-  const [first, second] = [running("web-1", "shop", "1.0"), running("web-2", "shop", "2.0")]
-
-  test("are blue for every first version, and green for the next, also after the first has gone", () => {
-    expect(coloursOf(first, running("db-1", "redis", "7.4"), serviceOf("web"))).toEqual(["blue", "blue", undefined])
-    expect(coloursOf(first, second)).toEqual(["blue", "green"])
-    expect(coloursOf(second)).toEqual(["green"])
-  })
-
-  test("tell a preview from the stable workload with the same image", () => {
-    expect(coloursOf(first, running("preview-1", "shop", "2.0"))).toEqual(["blue", "green"])
-  })
-
-  test("are not used up by a version that never ran", () => {
-    const misspelt = { image: "shop", version: "2.O" }
-    const retired = objectOf("ReplicaSet", "revision", "web-2", {
-      ...misspelt,
-      revision: { number: 2, stage: "retired" },
-    })
-    expect(coloursOf(first, running("web-3", "shop", "2.O", { look: "failed" }))).toEqual(["blue", "green"])
-    expect(coloursOf(first, second, retired).slice(0, 2)).toEqual(["blue", "green"])
-  })
-
-  test("are the same when a cluster is opened after its rollout", () => {
-    const retired = objectOf("ReplicaSet", "revision", "web-1", {
-      image: "shop",
-      version: "1.0",
-      revision: { number: 1, stage: "retired" },
-    })
-    expect(coloursOf({ ...second, revision: { number: 2, stage: "current" } }, retired)).toEqual(["green", "blue"])
-  })
-})
-
 test("an object's appearance has its version and its relations in words", () => {
-  const [old, next] = [podOf("web-1", "node-1", { version: "1" }), podOf("web-2", "", { version: "2" })]
-  const web = deploymentOf("web", { status: "1/2", version: "2", wanted: 2, slots: [slot("ready", { version: "1" })] })
+  const [old, next] = [
+    podOf("web-1", "node-1", { version: "1" }),
+    podOf("web-2", "", { version: "2", versionIndex: 1 }),
+  ]
+  const web = deploymentOf("web", { status: "1/2", version: "2", wanted: 2, slots: [slot("ready")] })
   const [service, db] = [serviceOf("web", { status: "Up" }), podOf("db-1", "node-1", { version: "1" })]
   const edges = [edgeOf(service, "selects", old), edgeOf(service, "selects", next, "inactive")]
   const calls = [{ from: old.key, to: db.key, isFailing: true }]
@@ -413,7 +375,7 @@ test("an object's appearance has its version and its relations in words", () => 
     "Deployment web in default: 1/2. 2 wanted, 1 ready, 1 missing. Version 2.",
     "Service web in default: Up. It selects Pod web-1. It selects Pod web-2, which is not a ready endpoint.",
   ])
-  expect(ofOld?.colour).not.toBe(ofNext?.colour)
+  expect([ofOld, ofNext, ofDb].map((each) => each?.colour)).toEqual([0, 1, 0].map((i) => `var(--identity-${i})`))
   expect([ofService?.colour, ofWeb?.slotColours]).toEqual([undefined, [ofOld?.colour]])
   expect([ofOld?.hasOtherVersions, ofDb?.hasOtherVersions]).toEqual([true, false])
 })

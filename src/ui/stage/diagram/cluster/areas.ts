@@ -147,9 +147,11 @@ function placePods(sheet: Sheet, facts: ClusterFacts, id: string, all: readonly 
   const { t, density } = sheet
   const hostOf = ({ object }: Appearance): HostView | undefined =>
     facts.hosts.find(({ name }) => name === object.pod?.node)
-  const hasProblem = (pod: Appearance): boolean =>
-    Boolean(pod.object.problem) || [hostOf(pod)].some((host) => host && !isHealthy(host))
-  const { single: pods, shared } = foldPods(sheet, facts, id, all, hasProblem)
+  const problemOf = (pod: Appearance): string => {
+    const host = hostOf(pod)
+    return factText(t, pod.object.problem) + (host && !isHealthy(host) ? host.name : "")
+  }
+  const { single: pods, shared } = foldPods(sheet, facts, id, all, problemOf)
   const gap = Math.max(6, density.cardGap)
   const fitting = Math.max(1, Math.floor((room.width + gap) / (podWidthMin + gap)))
   const count = Math.min(fitting, sheet.hold(`${id} columns`, Math.max(1, pods.length + shared.length)))
@@ -160,7 +162,7 @@ function placePods(sheet: Sheet, facts: ClusterFacts, id: string, all: readonly 
     const problem = factText(t, pod.object.problem)
     const showsProblem = pods.find(({ object }) => factText(t, object.problem) === problem) === pod
     const card = podCard(sheet, pod, width, { showsProblem })
-    // Its node is not drawn, so the Pod tells of the machine's failure.
+    // Its node is not drawn, so the Pod shows the machine's failure.
     const host = hostOf(pod)
     if (!host || isHealthy(host)) return { card, width }
     const fault = t(`views>cluster>machine>${host.condition === "up" ? "cut" : host.condition}`, { node: host.name })

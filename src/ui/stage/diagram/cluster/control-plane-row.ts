@@ -20,7 +20,7 @@ import { isNamed } from "../named.ts"
 import { agents } from "../process-status.ts"
 import { sentences } from "../scene.ts"
 import { taintText } from "../taints.ts"
-import { podsOn, type ClusterFacts } from "./facts.ts"
+import { hasFailed, namesMachine, podsOn, type ClusterFacts } from "./facts.ts"
 import { isLaptopOnTop, placeLaptop, showsDocker } from "./laptop.ts"
 
 /** In a narrower pane, an idle cloud gives way. */
@@ -75,11 +75,7 @@ export function placeControlPlane(sheet: Sheet, facts: ClusterFacts, area: Area)
   return Math.max(0, y - Math.min(gap, 6) - area.y)
 }
 
-/** Whether a machine or one of its processes has a fault, or a step names it. */
-const needsAttention = ({ named }: ClusterFacts, host: HostView): boolean =>
-  !isHealthy(host) ||
-  host.processes.some(({ condition }) => condition !== "running") ||
-  named.some((key) => key.includes(host.name))
+const needsAttention = (facts: ClusterFacts, host: HostView): boolean => hasFailed(host) || namesMachine(facts, host)
 
 function showsControlPlane(sheet: Sheet, facts: ClusterFacts): boolean {
   const isNeeded = (host: HostView): boolean =>
@@ -110,7 +106,7 @@ function hidesCloud(sheet: Sheet, { hosts, named }: ClusterFacts): boolean {
 
 function externalCards(sheet: Sheet, facts: ClusterFacts): readonly Card[] {
   const { named } = facts
-  const isKept = sheet.fold < fold.extras || (sheet.isSubject("external") && sheet.fold < fold.controllers)
+  const isKept = sheet.fold < fold.extras || sheet.isSubject("external")
   const hosts = facts.hosts.filter((host) => isKept || needsAttention(facts, host))
   const isCrowded = sheet.shows("control-plane") && sheet.pane.width < widthForRegistry
   const machines = hosts.filter(

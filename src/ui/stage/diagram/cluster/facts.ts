@@ -2,6 +2,7 @@ import type { EtcdView, GraphObject, ObjectGraph, Role } from "../../../../worke
 import type { HostView, NodeView } from "../../../../worker/protocol/protocol.ts"
 import type { Visits } from "../../../../worker/protocol/visits.ts"
 import type { Appearance } from "../cards/appearance.ts"
+import { isHealthy } from "../cards/machine-cards.ts"
 import type { Block } from "../layout/block.ts"
 import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -47,13 +48,24 @@ export const podServices = (facts: ClusterFacts): readonly string[] =>
     key === apiServerService || missing ? [] : [key],
   )
 
+export const hasFailed = (host: HostView): boolean =>
+  !isHealthy(host) || host.processes.some(({ condition }) => condition !== "running")
+
+/** Whether a step names a machine, or one of its processes or static Pods. */
+export const namesMachine = ({ named }: ClusterFacts, { name, role }: HostView): boolean =>
+  isNamed(named, name) ||
+  named.some((key) => key.startsWith(`${name}/`) || key.endsWith(`-${name}`) || (key === "nodes" && role === "worker"))
+
 /** Whether a card is kept when its row folds: a step names it, or it has a fault. */
 export const isEssential = ({ named }: ClusterFacts, { key, problem, missing }: GraphObject): boolean =>
   Boolean(problem ?? missing) || isNamed(named, key) || named.includes(key.slice(0, key.indexOf("/")))
 
-/** Once controllers fold, a healthy workload keeps its card only if it is the only one. Its Pods stand for it. */
+/** Once controllers fold, a healthy workload's Pods stand for it, unless it has none or is the only workload. */
 export const keepsController = (sheet: Sheet, facts: ClusterFacts, workload: GraphObject): boolean =>
-  sheet.fold < fold.controllers || isEssential(facts, workload) || withRole(facts, "workload").length === 1
+  sheet.fold < fold.controllers ||
+  isEssential(facts, workload) ||
+  workload.slots?.length === 0 ||
+  withRole(facts, "workload").length === 1
 
 /** The overview draws at most this many workloads, and as many Services. */
 const summarisedMax = 12

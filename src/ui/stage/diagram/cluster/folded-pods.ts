@@ -7,6 +7,7 @@ import { slotsSpan } from "../cards/slots.ts"
 import { atEnd, phrase, row, text, type Card } from "../layout/content.ts"
 import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { isNamed } from "../named.ts"
 import { sentences } from "../scene.ts"
 import type { ClusterFacts } from "./facts.ts"
 
@@ -48,21 +49,27 @@ function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...App
 }
 
 /**
- * Sorts the Pods of a node or an area. One that a step names keeps its card, and so does the first of each workload
- * that states a problem.
+ * Sorts the Pods of a node or an area. Of each workload, the first Pod with each problem keeps its card, and so does the
+ * first that a step names. `problemOf` is empty for a Pod whose card states none.
  */
 export function foldPods(
   sheet: Sheet,
   { named }: ClusterFacts,
   owner: string,
   pods: readonly Appearance[],
-  statesProblem: (pod: Appearance) => boolean,
+  problemOf: (pod: Appearance) => string,
 ): FoldedPods {
-  if (sheet.fold < fold.pods) return { single: pods, shared: [] }
-  const witnesses = [...groupBy(pods.filter(statesProblem), ({ object }) => object.workload).values()].map(
-    ([first]) => first,
-  )
-  const foldable = pods.filter((pod) => !witnesses.includes(pod) && !named.includes(pod.object.key))
+  // A slot cannot show the facts that were asked for. They go at a later fold.
+  if (sheet.fold < fold.pods || sheet.display.facts.length > 0) return { single: pods, shared: [] }
+  const reasonToKeep = (pod: Appearance): string =>
+    problemOf(pod) + named.filter((key) => isNamed([key], pod.object.key)).join()
+  const kept = [
+    ...groupBy(
+      pods.filter((pod) => reasonToKeep(pod) !== ""),
+      (pod) => `${pod.object.workload} ${reasonToKeep(pod)}`,
+    ).values(),
+  ].map(([first]) => first)
+  const foldable = pods.filter((pod) => !kept.includes(pod))
   const groups = groupBy(foldable, ({ object }) => `${prefix}${owner} ${object.workload} ${object.version ?? ""}`)
   const shared = [...groups].flatMap(([id, [first, ...rest]]) => {
     if (!first || rest.length === 0) return []

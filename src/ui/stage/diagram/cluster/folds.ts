@@ -4,7 +4,7 @@ import type { DiagramPart } from "../../../../world/scenarios/direction.ts"
 import { isHealthy } from "../cards/machine-cards.ts"
 import { isSubject, type Display } from "../direction.ts"
 import { fold } from "../layout/density.ts"
-import { podsOn, withRole, type ClusterFacts } from "./facts.ts"
+import { hasFailed, namesMachine, podsOn, withRole, type ClusterFacts } from "./facts.ts"
 
 /** These are drawn in or on the machines. */
 const partsOfMachines: readonly DiagramPart[] = [
@@ -18,24 +18,19 @@ const partsOfMachines: readonly DiagramPart[] = [
 /** The map's closed cards have none of these. */
 const partsInsideWorkloads: readonly DiagramPart[] = ["replicasets", "probes", "config", "storage", "rbac", "entrances"]
 
-const hasFailed = (host: HostView): boolean =>
-  !isHealthy(host) || host.processes.some(({ condition }) => condition !== "running")
-
 function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
-  const { hosts, named, openNode, overview } = facts
-  const isNamedMachine = (key: string): boolean => key === "nodes" || hosts.some(({ name }) => key.includes(name))
-  // Without the nodes, the Pods of a dead one tell of it. Nothing would tell of any other fault of a machine.
-  const isToldByPods = (host: HostView): boolean =>
+  const { hosts, openNode, overview } = facts
+  // Without the nodes, the Pods of a dead one show that. No card would show any other fault of a machine.
+  const isShownByPods = (host: HostView): boolean =>
     host.role === "worker" && !isHealthy(host) && podsOn(facts, host.name).length > 0
   return (
     Boolean(openNode ?? overview) ||
-    hosts.some((host) => hasFailed(host) && !isToldByPods(host)) ||
-    named.some(isNamedMachine) ||
+    hosts.some((host) => namesMachine(facts, host) || (hasFailed(host) && !isShownByPods(host))) ||
     partsOfMachines.some((part) => isSubject(display, part))
   )
 }
 
-/** The display at a step of `fold`. Each workload gets an area in place of the nodes, of which a dead one is kept longer. */
+/** The display at a step of `fold`. Areas replace the nodes. That happens one step later if a node has died. */
 export function foldedDisplay(facts: ClusterFacts, whole: Display, step: number): Display {
   const display = step >= fold.services ? { ...whole, facts: [] } : whole
   const isDue = step >= (facts.hosts.some(hasFailed) ? fold.services : fold.nodes)

@@ -9,8 +9,9 @@ import { fold, level, textSizeMin } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { textWidth } from "../layout/text-width.ts"
 import type { Rect } from "../../../widgets/rect.ts"
+import { factText } from "../scene.ts"
 import { isNamed } from "../named.ts"
-import { areSettled, podServices, podsOn, type ClusterFacts } from "./facts.ts"
+import { areSettled, podServices, podsOn, withRole, type ClusterFacts } from "./facts.ts"
 import { foldPods } from "./folded-pods.ts"
 import { meterCard, metersOf, type Meter } from "./meters.ts"
 
@@ -72,7 +73,7 @@ export function nodeColumns(workers: readonly Worker[], paneWidth: number): numb
   return columnsOf(workers.length, Math.floor(paneWidth / widthMin))
 }
 
-/** Nodes that could not be folded away stand below each other in a narrow pane, where their text then wraps less. */
+/** At the fold `nodes`, a narrow pane has its nodes in one column. Their text then wraps less. */
 export const columnsIn = (sheet: Sheet, workers: readonly Worker[], paneWidth: number): number =>
   sheet.fold >= fold.nodes && workers.length <= fewMax && paneWidth < fewMax * widthsMin.ofMany
     ? 1
@@ -223,16 +224,21 @@ function placePods(
   const { level: current, cardGap } = sheet.density
   const pods = podsOn(facts, name)
   const narrow = Math.floor((area.width + podColumnGap) / count - podColumnGap)
-  const saysOwnState = ({ object }: Appearance): boolean => !isRemoved && !isUnreachable(object)
-  const { single, shared } = foldPods(
-    sheet,
-    facts,
-    name,
-    pods,
-    (pod) => saysOwnState(pod) && Boolean(pod.object.problem),
-  )
+  const problemOf = ({ object }: Appearance): string =>
+    isRemoved || isUnreachable(object) ? "" : factText(sheet.t, object.problem)
+  // Where room is short, one Pod states the problem for its siblings on all nodes.
+  const isFirstWithProblem = (pod: Appearance): boolean =>
+    current < level.tight ||
+    pod ===
+      withRole(facts, "pod").find(
+        ({ object }) =>
+          object.pod?.node &&
+          object.workload === pod.object.workload &&
+          factText(sheet.t, object.problem) === problemOf(pod),
+      )
+  const { single, shared } = foldPods(sheet, facts, name, pods, problemOf)
   const items = single.map((pod) => {
-    const showsProblem = saysOwnState(pod)
+    const showsProblem = !pod.object.problem || (problemOf(pod) !== "" && isFirstWithProblem(pod))
     const needsRow = (current >= level.dense && showsProblem && pod.object.problem) || podWidthMin(sheet, pod) > narrow
     const width = needsRow ? area.width : narrow
     return { card: podCard(sheet, pod, width, { showsProblem }), width }

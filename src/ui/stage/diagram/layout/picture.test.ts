@@ -9,6 +9,7 @@ import { sceneOf, type ClusterShape } from "../fixtures/clusters.ts"
 import { boxText } from "../fixtures/facts.ts"
 import { checkPicture } from "../fixtures/picture-faults.ts"
 import { fold } from "./density.ts"
+import type { Layout } from "./layout.ts"
 import { isFault } from "./sheet.ts"
 
 openCatalogue()
@@ -55,20 +56,37 @@ const anyDirection = fc.constantFrom<Direction>(
   { show: ["users", "routes", "services", "pods"], facts: ["ips"] },
 )
 
-test("a generated cluster has no line through a card, and hides a fault only if it cannot fit @medium", async () => {
+/** The faults of a cluster that no card or frame of its Cluster view shows. */
+function unshownFaults({ tiers, nodeCount, hasDeadNode }: ClusterShape, layout: Layout, showsNodes: boolean) {
+  const texts = layout.boxes.filter(isFault).map((box) => `${box.id} ${boxText(box)}`)
+  const deadNode = `node-${nodeCount}`
+  const hasPodOnIt = layout.boxes.some(({ description }) => description?.includes(`On ${deadNode}.`))
+  // The tray of Pods without a node has room for a few, and counts the rest.
+  const expected = tiers.flatMap(({ name, fault }) =>
+    fault === "selector" ? `services/default/${name} ` : fault && fault !== "pending" ? `pods/default/${name}-` : [],
+  )
+  return [...expected, ...(hasDeadNode && (showsNodes || hasPodOnIt) ? [deadNode] : [])].filter(
+    (each) => !texts.some((text) => text.includes(each)),
+  )
+}
+
+test("a generated cluster has no line through a card, and folds away no fault, no visitor and nothing that is named @medium", async () => {
+  const anyPane = fc.constantFrom(...Object.values(panes))
   await fc.assert(
-    fc.asyncProperty(
-      anyCluster,
-      anyDirection,
-      fc.constantFrom(...Object.values(panes)),
-      async (shape, direction, pane) => {
-        const { layout, faults, hidden } = await check(shape, direction, pane)
-        expect(faults).toEqual([])
-        if (pane === panes.projector) expect(layout.fits).toBe(true)
-        const first = layout.boxes.find((box) => isFault(box) && box.rect.height < pane.height - 16)
-        if (first === layout.boxes.find(isFault)) expect(hidden).not.toContain(first?.subject ?? first?.id)
-      },
-    ),
+    fc.asyncProperty(anyCluster, anyDirection, anyPane, fc.boolean(), async (shape, direction, pane, namesPods) => {
+      const prefix = `pods/default/${shape.tiers[0]?.name}-`
+      const { layout, faults, hidden } = await check(shape, direction, pane, namesPods ? [`${prefix}*`] : [])
+      const ids = layout.boxes.map(({ id }) => id)
+      expect(faults).toEqual([])
+      expect(ids).toContain("users")
+      if (pane === panes.projector) expect(layout.fits).toBe(true)
+      // The map's faults come from the worker, and have their own tests.
+      if (!ids.some((id) => id.startsWith("pods/") || id.startsWith("slots:"))) return
+      expect(unshownFaults(shape, layout, direction.show?.includes("nodes") ?? true)).toEqual([])
+      const first = namesPods ? ids.find((id) => id.startsWith(prefix)) : layout.boxes.find(isFault)?.id
+      if (namesPods && shape.tiers[0]?.fault !== "pending") expect(first).toBeDefined()
+      if (!namesPods && first) expect(hidden).not.toContain(first)
+    }),
     { numRuns: caseCount(1_000, 40) },
   )
 })
@@ -104,7 +122,13 @@ describe("a picture that does not fit", () => {
     ])
   })
 
-  test("keeps a machine that has died, or else lets one of its Pods tell of it", async () => {
+  test("keeps the facts that were asked for, while another fold makes it fit", async () => {
+    const { layout } = await check(shape, { ...lesson, facts: ["ips"] }, { width: 586, height: 340 })
+    const pods = layout.boxes.filter(({ id }) => id.startsWith("pods/"))
+    expect([layout.fits, pods.filter((pod) => boxText(pod).includes("10.244.1.2")).length]).toEqual([true, 12])
+  })
+
+  test("keeps a machine that has died, or else shows that on one of its Pods", async () => {
     const [higher, lower] = await Promise.all(
       [260, 190].map((height) => check({ ...shape, hasDeadNode: true }, lesson, { width: 586, height })),
     )

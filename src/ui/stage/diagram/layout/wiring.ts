@@ -2,7 +2,7 @@
 import { equalJson, type Json } from "../../../../core/base/json.ts"
 import type { Rect, Size } from "../../../widgets/rect.ts"
 import { routesOf, type Route } from "../../../widgets/wires/router.ts"
-import type { Connection, Terrain } from "../../../widgets/wires/terrain.ts"
+import { segmentsAlong, type Connection, type Terrain } from "../../../widgets/wires/terrain.ts"
 import type { Box } from "./sheet.ts"
 import { textWidth } from "./text-width.ts"
 import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
@@ -56,23 +56,47 @@ function terrainOf({ boxes, rects, width, height }: Placed): Terrain {
 }
 
 function connectionOf(link: Link, rects: Placed["rects"]): Connection | undefined {
-  const { from, to, anchor, heading, lane, label, isOnDemand, purpose } = link
+  const { from, to, anchor, heading, lane, label, purpose } = link
   const [start, end] = [rects.get(anchor ?? from), rects.get(to)]
   const size = label === undefined ? undefined : { width: textWidth(label, labelSize), height: labelSize }
-  // The ways of requests are the picture. Calls and control are told on the cards too.
+  // The ways of requests are the picture. The cards also show calls and control.
   const isOptional = purpose === "call" || purpose === "control"
-  return start && end && { from, to, start, end, heading, lane, isOnDemand, isOptional, labelSize: size }
+  return start && end && { from, to, start, end, heading, lane, isOptional, labelSize: size }
 }
 
 /** A link that has an end without a card is left out. */
 export function wiringOf(placed: Placed, previous: Routing | undefined): Wiring {
-  const drawn = placed.links.flatMap((link) => {
-    const connection = connectionOf(link, placed.rects)
-    return connection ? { link, connection } : []
-  })
-  const [terrain, connections] = [terrainOf(placed), drawn.map(({ connection }) => connection)]
+  const links = placed.links.filter((link) => connectionOf(link, placed.rects))
+  const permanent = links.filter(({ isOnDemand }) => !isOnDemand)
+  const [terrain, connections] = [
+    terrainOf(placed),
+    permanent.flatMap((link) => connectionOf(link, placed.rects) ?? []),
+  ]
   const isSame = (a: unknown, b: unknown): boolean => equalJson(a as Json, b as Json)
   const isUnchanged = previous && isSame(previous.terrain, terrain) && isSame(previous.connections, connections)
   const routing = isUnchanged ? previous : { terrain, connections, routes: routesOf(connections, terrain) }
-  return { routing, wires: drawn.map(({ link }, i) => ({ ...link, points: [], ...routing.routes[i] })) }
+  const wireOf = (link: Link): Wire => {
+    const route = routing.routes[permanent.indexOf(link)]
+    return route && !route.isCrowded ? { ...link, ...route } : { ...link, isOnDemand: true, points: [] }
+  }
+  return { routing, wires: links.map(wireOf) }
 }
+
+const laterRoutes = new WeakMap<Routing, Map<string, Route | undefined>>()
+
+/** The route of a link that is not always drawn. It is found when it is first needed, around the wires that are. */
+export function routeOf(link: Link, { rects, wires, routing }: Wiring & Pick<Placed, "rects">): Route {
+  const known = laterRoutes.get(routing) ?? new Map<string, Route | undefined>()
+  laterRoutes.set(routing, known)
+  const connection = connectionOf(link, rects)
+  const name = JSON.stringify(connection)
+  if (connection && !known.has(name)) {
+    const drawn = wires.flatMap((wire) => (wire.isOnDemand ? [] : { ...wire, segments: segmentsAlong(wire) }))
+    const obstacles = [...routing.terrain.obstacles, ...drawn.flatMap(({ labelPlace }) => labelPlace ?? [])]
+    known.set(name, routesOf([connection], { ...routing.terrain, obstacles }, drawn)[0])
+  }
+  return known.get(name) ?? { points: [] }
+}
+
+export const routed = (wire: Wire, wiring: Wiring & Pick<Placed, "rects">): Wire =>
+  wire.isOnDemand ? { ...wire, ...routeOf(wire, wiring) } : wire

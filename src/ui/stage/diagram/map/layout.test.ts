@@ -13,7 +13,7 @@ import { displayOf } from "../direction.ts"
 import { faultsOf } from "../fixtures/layout-faults.ts"
 import { mapFactsOf, type HealthShape, type SystemShape } from "../fixtures/systems.ts"
 import { layOut, type Layout } from "../layout/layout.ts"
-import { overlaps, segmentsOf, type Rect, type Size } from "../../../widgets/rect.ts"
+import type { Size } from "../../../widgets/rect.ts"
 import type { MapFacts } from "./facts.ts"
 
 initMessages(en)

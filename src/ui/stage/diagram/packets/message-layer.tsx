@@ -7,6 +7,7 @@ import type { Trace } from "../../../cluster/engine/traffic.ts"
 import { world } from "../../../cluster/engine/world.ts"
 import { isResting } from "../../../view-state/presence.ts"
 import { onColoursChange } from "../../../view-state/theme.ts"
+import { zoomOf } from "../../../widgets/zoom.ts"
 import { useText } from "../../../widgets/text.ts"
 import { traceSpeedMin } from "../../../view-state/speed.ts"
 import { askHop } from "../../../tools/actions/ask-why.ts"
@@ -105,7 +106,10 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wordi
   const onClick = (event: MouseEvent): void => {
     const [x, y, zoom] = flow.getState().transform
     const { left, top } = canvas.getBoundingClientRect()
-    const point = { x: (event.clientX - left - x) / zoom, y: (event.clientY - top - y) / zoom }
+    const point = {
+      x: ((event.clientX - left) / zoomOf(canvas) - x) / zoom,
+      y: ((event.clientY - top) / zoomOf(canvas) - y) / zoom,
+    }
     const hop = packetAt(hops(), clock.at(performance.now()), lanes, point, clickReach / zoom)
     // A message that passes under the pointer must not take a click that is meant for a card.
     const isForCard = world.getState().playing && (event.target as Element).closest("button, [data-card]") !== null

@@ -2,12 +2,11 @@
 import { groupBy } from "../../../../core/base/group.ts"
 import { nodeOfPort, type Itinerary } from "../../../../worker/protocol/visits.ts"
 import { centre, widened, type Point, type Rect } from "../../../widgets/rect.ts"
-import { routesOf } from "../../../widgets/wires/router.ts"
 import { pointsAlong } from "../../../widgets/wires/shape.ts"
-import { isClearOf, segmentsAlong } from "../../../widgets/wires/terrain.ts"
+import { isClearOf } from "../../../widgets/wires/terrain.ts"
 import type { Layout } from "../layout/layout.ts"
 import type { Wire } from "../layout/wire.ts"
-import type { Routing } from "../layout/wiring.ts"
+import { routed, routeOf } from "../layout/wiring.ts"
 
 export interface Course {
   /** From the source's edge to that of the last stop. */
@@ -41,23 +40,12 @@ function wiresBetween({ wires }: Scene, from: string, to: string): readonly Wire
 const trunkOf = ({ wires }: Scene, from: string): Wire | undefined =>
   wires.find((wire) => wire.from === from && wire.to.startsWith("junction:"))
 
-const knownWays = new WeakMap<Routing, Map<string, readonly Point[]>>()
-
 /** Where no wire leads, as to a Pod that its Service has just dropped, the router finds a way. */
-function wayBetween({ rects, wires, routing }: Scene, from: string, to: string): readonly Point[] {
-  const [start, end] = [rects.get(from), rects.get(to)]
-  if (!start || !end) return []
-  const [ways, name] = [knownWays.get(routing) ?? new Map<string, readonly Point[]>(), `${from} ${to}`]
-  knownWays.set(routing, ways)
-  if (!ways.has(name)) {
-    // Requests come from the top. A Pod's call goes back up to a Service, and takes any side.
-    const heading = end.y >= start.y + start.height && !from.startsWith("pods/") ? "down" : undefined
-    const drawn = wires.flatMap((wire) => (wire.isOnDemand ? [] : { ...wire, segments: segmentsAlong(wire) }))
-    const labels = drawn.flatMap(({ labelPlace }) => labelPlace ?? [])
-    const terrain = { ...routing.terrain, obstacles: [...routing.terrain.obstacles, ...labels] }
-    ways.set(name, routesOf([{ from, to, start, end, heading }], terrain, drawn).flatMap(pointsAlong))
-  }
-  return ways.get(name) ?? []
+function wayBetween(scene: Scene, from: string, to: string): readonly Point[] {
+  const [start, end] = [scene.rects.get(from), scene.rects.get(to)]
+  // Requests come from the top. A Pod's call goes back up to a Service, and takes any side.
+  const isDown = start && end && end.y >= start.y + start.height && !from.startsWith("pods/")
+  return pointsAlong(routeOf({ from, to, state: "active", heading: isDown ? "down" : undefined }, scene))
 }
 
 /**
@@ -105,7 +93,7 @@ export function courseOf(scene: Scene, itinerary: Itinerary, isServed: boolean):
   const legs = drawn.slice(1).flatMap((to, i) => {
     const from = drawn[i] ?? source
     const wires = wiresBetween(scene, from, to)
-    if (wires) return wires.map((wire) => ({ from: wire.from, points: pointsAlong(wire) }))
+    if (wires) return wires.map((wire) => ({ from: wire.from, points: pointsAlong(routed(wire, scene)) }))
     // The shared part of the way ends at the junction, if there is one.
     const trunk = trunkOf(scene, from)
     const rest = wayBetween(scene, trunk?.to ?? from, to)

@@ -164,7 +164,7 @@ class Dot {
     this.#animation?.cancel()
     this.#animation = this.element.animate(keyframes, { ...timing, fill: "forwards" })
     // Without a start time, the page would draw further frames to get one from the compositor.
-    this.#animation.startTime = this.#phase === "visiting" ? this.#createdAt : performance.now()
+    this.#animation.startTime = this.#phase === "visiting" ? this.#createdAt : document.timeline.currentTime
     if (onFinish) this.#animation.addEventListener("finish", onFinish, { once: true })
   }
 }
