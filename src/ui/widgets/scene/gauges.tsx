@@ -60,7 +60,7 @@ function Meter({ row, high, at }: Gauge & { readonly row: PlotRow; readonly at: 
         )}
       </p>
       <div className="relative mt-1 h-2.5 bg-track">
-        <div className="h-full bg-accent forced-color-adjust-none" style={{ width: percent(value ?? 0) }} />
+        <div className="scene-fill h-full origin-left bg-accent" style={{ scale: `${percent(value ?? 0)} 1` }} />
         {limit !== null && (
           <div className="absolute -inset-y-1 -ml-px border-l-2 border-problem" style={{ left: percent(limit) }} />
         )}

@@ -4,7 +4,7 @@ import { spanAt, type SceneMember } from "../../../worker/protocol/scene.ts"
 import { centre, type Rect, type Size } from "../rect.ts"
 import { StatusShape } from "../shape.tsx"
 import { routesOf } from "../wires/router.ts"
-import { pathOf } from "../wires/shape.ts"
+import { arrowheadOf, pathOf } from "../wires/shape.ts"
 import type { Connection } from "../wires/terrain.ts"
 import { boxStyle, memberHeights as heights } from "./layout.ts"
 
@@ -55,6 +55,7 @@ export function Members({ members, size: { width, height }, at }: Props): ReactN
     <>
       <svg className="absolute inset-0 size-full fill-none stroke-accent" strokeWidth={1.5}>
         <path d={wires.map(pathOf).join("")} />
+        <path d={wires.map(arrowheadOf).join("")} className="fill-accent stroke-none" />
       </svg>
       <div
         className={`diagram-card absolute left-1/2 grid w-72 max-w-full -translate-x-1/2 gap-1 ${verdict === "noQuorum" ? "diagram-problem" : ""}`}

@@ -164,14 +164,12 @@ function Tank({ level, high, at, isSmall }: TankProps): ReactNode {
       data-testid="scene-level"
     >
       <div className="relative">
+        <div className="absolute inset-x-0 bottom-0 bg-track" style={{ height: percent(limit) }} />
         <div
-          className="absolute inset-x-0 bottom-0 border-t-2 border-problem bg-track"
-          style={{ height: percent(limit) }}
+          className={`scene-fill absolute inset-0 origin-bottom ${isFull ? "bg-not-ready" : "bg-identity"}`}
+          style={{ scale: `1 ${percent(used)}` }}
         />
-        <div
-          className={`absolute inset-x-0 bottom-0 forced-color-adjust-none ${isFull ? "bg-not-ready" : "bg-identity"}`}
-          style={{ height: `calc(${percent(used)} - ${isFull ? 2 : 0}px)` }}
-        />
+        <div className="absolute inset-x-0 bottom-0 border-t-2 border-problem" style={{ height: percent(limit) }} />
       </div>
       <div className="flex flex-col justify-end tabular-nums">
         {!isSmall && <span className="truncate text-muted">{t(`scene>level>${resource}`)}</span>}

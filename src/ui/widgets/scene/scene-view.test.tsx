@@ -253,7 +253,7 @@ describe("a gauge", () => {
       threshold: line("Target", 50),
     }
     expect(drawn(<GaugeCard row={row} high={200} at={5} />)).toBe("CPU | 300% | Target: 50%")
-    expect(all("[style]").map((each) => each.getAttribute("style"))).toEqual(["width: 100%;", "left: 25%;"])
+    expect(all("[style]").map((each) => each.getAttribute("style"))).toEqual(["scale: 1;", "left: 25%;"])
   })
 })
 

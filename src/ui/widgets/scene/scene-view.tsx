@@ -61,6 +61,7 @@ export function SceneView({ scene, plan, gauges, film, playback, natural }: Prop
       className="scene"
       data-testid="scene"
       data-subject={plan.subject}
+      data-moving={clock !== undefined || undefined}
       dir="ltr"
       translate="no"
     >
