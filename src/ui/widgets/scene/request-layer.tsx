@@ -1,6 +1,7 @@
 // The dots of a scene's requests. A still has an element for each. While the scene plays, requests that look alike take
-// turns on a few elements (lanes), each of which has one animation for the next seconds.
-import { memo, useMemo, type CSSProperties, type ReactNode } from "react"
+// turns on a few elements (lanes), each of which has one animation for the next seconds. The browser's work for a frame
+// grows with the number of moving elements, so all requests on their way to the entrance are on one (the belt).
+import { memo, type CSSProperties, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { Animated, type Track } from "./animated.tsx"
 import type { Clock } from "./playback.ts"
@@ -16,6 +17,7 @@ interface Props {
 /** The lanes are renewed this often, in seconds of watching. They reach further, in case that is late. */
 const periodSeconds = 2
 const marginSeconds = 0.3
+const radius = 4.5
 
 export function RequestLayer({ legs, watched, clock }: Props): ReactNode {
   if (clock) return <Lanes legs={legs} period={Math.floor(watched / periodSeconds)} origin={clock.origin} />
@@ -42,7 +44,7 @@ function Mark({
         {shape === "cross" || shape === "retry" ? (
           <path d="M-4-4l8 8m0-8l-8 8" />
         ) : (
-          <circle r={shape === "ring" ? 3.5 : 4.5} />
+          <circle r={shape === "ring" ? radius - 1 : radius} />
         )}
       </svg>
     </Animated>
@@ -87,20 +89,51 @@ export function keyframesOf({ legs }: Lane, from: number, until: number): Keyfra
   })
 }
 
+interface MovingProps extends Omit<Track, "keyframes"> {
+  readonly legs: readonly Leg[]
+}
+
+/** A strip of dots that slides behind a slot. Each dot is as far back on it as its request starts later. */
+function Belt({ legs, from, until, origin }: MovingProps): ReactNode {
+  const [first] = legs
+  const [start, end] = first?.places ?? []
+  if (!first || !start || !end) return null
+  const speed = (end.x - start.x) / (first.until - first.from)
+  const length = speed * (until - from)
+  const slot = end.x - start.x + radius + 1
+  const keyframes = [-length, 0].map((x) => ({ transform: `translateX(${x}px)` }))
+  const dots = legs.map((leg) => `M${(speed * (until - leg.from)).toFixed(1)} 6h0`).join("")
+  return (
+    <div className="scene-belt" style={{ left: start.x, top: start.y - 6, width: slot }}>
+      <Animated track={{ keyframes, from, until, origin }} style={{ width: length + slot }}>
+        <svg width="100%" height={12}>
+          <path d={dots} strokeWidth={2 * radius} />
+        </svg>
+      </Animated>
+    </div>
+  )
+}
+
+/** It renders once in a period, and each time starts its animations anew. */
 const Lanes = memo(function Lanes({
   legs,
   period,
   origin,
-}: Pick<Props, "legs"> & Pick<Clock, "origin"> & { readonly period: number }): ReactNode {
-  const tracks = useMemo(() => {
-    const [start, end] = [period * periodSeconds, (period + 1) * periodSeconds + marginSeconds]
-    const current = legs.filter((leg) => leg.until > start && leg.from < end)
-    const from = Math.min(start, ...current.map((leg) => leg.from))
-    const until = Math.max(end, ...current.map((leg) => leg.until).filter(Number.isFinite))
-    return lanesOf(current).map((lane) => ({
-      lane,
-      track: { keyframes: keyframesOf(lane, from, until), from, until, origin },
-    }))
-  }, [legs, period, origin])
-  return tracks.map(({ lane, track }) => <Mark key={lane.key} leg={lane.legs[0]} track={track} />)
+}: Pick<MovingProps, "legs" | "origin"> & { readonly period: number }): ReactNode {
+  const [start, end] = [period * periodSeconds, (period + 1) * periodSeconds + marginSeconds]
+  const current = legs.filter((leg) => leg.until > start && leg.from < end)
+  const from = Math.min(start, ...current.map((leg) => leg.from))
+  const until = Math.max(end, ...current.map((leg) => leg.until).filter(Number.isFinite))
+  return (
+    <>
+      <Belt legs={current.filter(({ isApproach }) => isApproach)} from={start} until={end} origin={origin} />
+      {lanesOf(current.filter(({ isApproach }) => !isApproach)).map((lane) => (
+        <Mark
+          key={lane.key}
+          leg={lane.legs[0]}
+          track={{ keyframes: keyframesOf(lane, from, until), from, until, origin }}
+        />
+      ))}
+    </>
+  )
 })

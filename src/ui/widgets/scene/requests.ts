@@ -19,6 +19,8 @@ export interface Leg {
   /** The Pod that it goes to, or waits for. */
   readonly pod?: number | undefined
   readonly colour?: string | undefined
+  /** It is on the level way from the users to the entrance, where all requests have one speed. */
+  readonly isApproach?: true
   readonly from: number
   /** Infinity if it waits beyond the end of the run. */
   readonly until: number
@@ -101,7 +103,8 @@ export function legsOf(dots: readonly Dot[], { layout: { users }, wires, pace, c
     const ended = outcome === "waiting" ? Infinity : Math.max(arrived, pace.watchedAt(endedAt))
     const ofPod = { id, pod, colour: pod === undefined ? undefined : colourAt(pod, sentAt) }
     const legs: Leg[] = []
-    if (approach) legs.push({ id, shape: "dot", from: sent - spans.toEntrance, until: sent, places: approach })
+    if (approach)
+      legs.push({ id, shape: "dot", isApproach: true, from: sent - spans.toEntrance, until: sent, places: approach })
     if (way) legs.push({ ...ofPod, shape: "dot", from: sent, until: arrived, places: way.places })
     if (ended > arrived) {
       const places = standing(inQueue(end, way?.box, takePlace(way?.box, arrived, ended)))
