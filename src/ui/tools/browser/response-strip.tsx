@@ -1,6 +1,7 @@
-import { memo, useState, type ReactNode } from "react"
+import { useState, type ReactNode } from "react"
 import { groupBy } from "../../../core/base/group.ts"
 import { versionColour } from "../../widgets/version-colour.ts"
+import type { Text } from "../../../messages/format.ts"
 import { hasFailed, type Visit } from "../../../worker/protocol/browser.ts"
 import { useText } from "../../widgets/text.ts"
 import { resultText, serverOf, versionOf } from "./visit-text.ts"
@@ -112,7 +113,7 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
                 {/* Every cell stays, because inserting an element makes the browser check the page's :has() rules. */}
                 {Array.from({ length: columns }, (_, column) => {
                   const visit = shown[column - columns + shown.length]
-                  return <Cell key={column} visit={visit && own.includes(visit) ? visit : undefined} />
+                  return cellOf(column, visit && own.includes(visit) ? visit : undefined, t)
                 })}
               </span>
             </li>
@@ -123,14 +124,14 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
   )
 }
 
-const Cell = memo(function Cell({ visit }: { readonly visit: Visit | undefined }): ReactNode {
-  const t = useText()
-  if (!visit) return <span />
+function cellOf(column: number, visit: Visit | undefined, t: Text): ReactNode {
+  if (!visit) return <span key={column} />
   return (
     <span
+      key={column}
       title={`${resultText(visit)}, ${t("browser>took", { millis: Math.round(visit.tookMicros / 1_000) })}`}
       className={hasFailed(visit) ? "rounded-full border-2 border-failed" : "rounded-[1px] forced-colors:bg-text!"}
       style={{ background: hasFailed(visit) ? undefined : colourOf(visit) }}
     />
   )
-})
+}
