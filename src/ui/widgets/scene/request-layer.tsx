@@ -114,7 +114,7 @@ function Belt({ legs, from, until, origin }: MovingProps): ReactNode {
   )
 }
 
-/** It renders once in a period, and each time starts its animations anew. */
+/** It renders once in a period, and each time starts its animations again. */
 const Lanes = memo(function Lanes({
   legs,
   period,
