@@ -113,7 +113,7 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
                 {/* Every cell stays, because inserting an element makes the browser check the page's :has() rules. */}
                 {Array.from({ length: columns }, (_, column) => {
                   const visit = shown[column - columns + shown.length]
-                  return cellOf(column, visit && own.includes(visit) ? visit : undefined, t)
+                  return cellOf(column, visit && own.includes(visit) ? visit : undefined, colourOf, t)
                 })}
               </span>
             </li>
@@ -124,7 +124,12 @@ export function ResponseStrip({ visits, rowsMax = lanesMax }: Props): ReactNode 
   )
 }
 
-function cellOf(column: number, visit: Visit | undefined, t: Text): ReactNode {
+function cellOf(
+  column: number,
+  visit: Visit | undefined,
+  colourOf: (visit: Visit) => string | undefined,
+  t: Text,
+): ReactNode {
   if (!visit) return <span key={column} />
   return (
     <span
