@@ -26,7 +26,7 @@ const editor = {
   columnWidth: 7.2,
   margins: 76,
   padding: 8,
-  widthMin: 360,
+  widthMin: 372,
   spareLines: 6,
   linesMin: 12,
   linesMax: 20,

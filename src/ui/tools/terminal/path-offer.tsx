@@ -21,7 +21,7 @@ export function PathOffer(): ReactNode {
   return (
     <button
       type="button"
-      className="appear inline-flex max-w-72 min-w-22 items-center gap-1 rounded px-2 py-0.5 text-tiny font-medium text-accent hover:bg-hover"
+      className="appear inline-flex max-w-72 min-w-22 shrink-100 items-center gap-1 rounded px-2 py-0.5 text-tiny font-medium text-accent hover:bg-hover"
       data-testid="path-offer"
       onClick={() => showRequestPath({}, false)}
     >

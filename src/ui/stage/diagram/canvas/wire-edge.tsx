@@ -56,9 +56,12 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
   const { from, to, purpose, points, state, label, labelPlace, isTunnel, stroke, emphasis, choice, isStopped } =
     data.wire
   const colour = colourOf(data.wire)
+  const hasCorners = points.length > 3 && !data.wire.lane && !data.wire.isOnDemand
   const [start = { x: 0, y: 0 }] = points
   return (
     <g
+      key={hasCorners ? pathOf(data.wire) : undefined}
+      className={hasCorners ? "cornered-wire" : undefined}
       data-from={from}
       data-to={to}
       data-state={state}

@@ -1,7 +1,7 @@
 // Pods without their nodes: an area for each namespace or each workload, with its Services above the Pods and its
 // workloads below them.
 import { groupBy } from "../../../../core/base/group.ts"
-import type { Role } from "../../../../worker/protocol/diagram.ts"
+import type { GraphObject, Role } from "../../../../worker/protocol/diagram.ts"
 import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { isHealthy } from "../cards/machine-cards.ts"
@@ -61,7 +61,11 @@ export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: O
   const members = [...facts.appearances.values()].filter(
     ({ object: { key, role } }) => ["service", "pod", "workload"].includes(role) && key !== apiServerService,
   )
-  const occupied = groupBy(members, ({ object }) => (isByNamespace ? object.namespace : object.workload))
+  // Pods that have neither an owner nor a Service share an area.
+  const isLoose = ({ key, role, workload }: GraphObject): boolean =>
+    role === "pod" && key === workload && !members.some(({ object }) => object.workload === key && object.key !== key)
+  const areaOf = (object: GraphObject): string => (isLoose(object) ? "pods" : object.workload)
+  const occupied = groupBy(members, ({ object }) => (isByNamespace ? object.namespace : areaOf(object)))
   const empty = (isByNamespace ? (facts.graph.namespaces ?? []) : []).filter((name) => !occupied.has(name))
   const all = [...occupied, ...empty.map((name): Group => [name, []])]
   const visited = all.filter(([, own]) => own.some(({ object }) => flow.reached.has(object.key)))

@@ -12,6 +12,8 @@ import { besideBalancer } from "./service-cards.ts"
 
 const inset = 6
 const portHeight = 24
+/** Below a port, for its arrow or the cross of a lost request. */
+const portGapMin = 12
 /** Above and below the band, by level of detail. */
 const gaps = [14, 12, 8, 6, 6]
 
@@ -30,7 +32,7 @@ const hasPorts = ({ band, entrances }: Flow): boolean =>
   band !== undefined && entrances.some(({ type }) => type === "node-port")
 
 const topOf = (sheet: Sheet, flow: Flow): number =>
-  hasPorts(flow) ? portHeight / 2 + (gaps[sheet.density.level] ?? 0) : inset
+  hasPorts(flow) ? portHeight / 2 + Math.max(portGapMin, gaps[sheet.density.level] ?? 0) : inset
 
 /** The height that the band and its ports take at the top of each node. */
 export function bandHeight(sheet: Sheet, facts: ClusterFacts, flow: Flow, width: number): number {

@@ -70,9 +70,13 @@ export function foldPods(
     ).values(),
   ].map(([first]) => first)
   const foldable = pods.filter((pod) => !kept.includes(pod))
-  const groups = groupBy(foldable, ({ object }) => `${prefix}${owner} ${object.workload} ${object.version ?? ""}`)
+  const groups = groupBy(
+    foldable,
+    ({ object }) => `${prefix}${owner} ${object.workload} ${object.version} ${object.versionIndex}`,
+  )
   const shared = [...groups].flatMap(([id, [first, ...rest]]) => {
-    if (!first || rest.length === 0) return []
+    // One ready Pod takes no more room with its name.
+    if (!first || (rest.length === 0 && first.object.look === "ready")) return []
     for (const { object } of [first, ...rest]) sheet.folded.set(object.key, id)
     return sharedCard(sheet, id, [first, ...rest])
   })

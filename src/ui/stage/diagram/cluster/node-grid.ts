@@ -236,7 +236,9 @@ function placePods(
           object.workload === pod.object.workload &&
           factText(sheet.t, object.problem) === problemOf(pod),
       )
-  const { single, shared } = foldPods(sheet, facts, name, pods, problemOf)
+  const { single, shared } = foldPods(sheet, facts, name, pods, (pod) =>
+    isFirstWithProblem(pod) ? problemOf(pod) : "",
+  )
   const items = single.map((pod) => {
     const showsProblem = !pod.object.problem || (problemOf(pod) !== "" && isFirstWithProblem(pod))
     const needsRow = (current >= level.dense && showsProblem && pod.object.problem) || podWidthMin(sheet, pod) > narrow

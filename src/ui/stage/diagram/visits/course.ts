@@ -74,10 +74,10 @@ function overshootOf({ routing: { terrain } }: Scene, card: Rect, length: number
   return [(free ?? below).start, endOf(free ?? below, free ? length : 1)]
 }
 
-/** Inside a wide card, such as a band across the nodes, the dot turns to run along its middle. */
+/** Inside a wide card, such as a band across the nodes, the dot turns to run along its lower edge, below the text. */
 function through(card: Rect | undefined, entry: Point | undefined, exit: Point | undefined): readonly Point[] {
   if (!card || !entry || !exit || Math.abs(entry.x - exit.x) < 1) return []
-  return [entry, exit].map(({ x }) => ({ x, y: centre(card).y }))
+  return [entry, exit].map(({ x }) => ({ x, y: card.y + card.height }))
 }
 
 /** Undefined if the source is not drawn. */
