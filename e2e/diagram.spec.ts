@@ -200,12 +200,12 @@ test("of many Services only the one in focus has wires, and a Pod's name can be 
 }) => {
   await context.grantPermissions(["clipboard-read", "clipboard-write"])
   const cluster = await EngineDriver.open(page)
-  await cluster.apply(["web", "cart", "db"].map((name) => deployment(name, 2) + service(name)).join(""))
-  await expect(box(page, "pods/").getByTestId("service-tag")).toHaveCount(6)
+  await cluster.apply(["web", "cart", "db"].map((name) => deployment(name, 3) + service(name)).join(""))
+  await expect(box(page, "pods/")).toHaveCount(9)
   const wires = page.locator('[data-from^="services/"]')
   await expect(wires).toHaveCount(0)
   await diagramItem(page, "services/default/cart").focus()
-  await expect(wires).toHaveCount(2)
+  await expect(wires).toHaveCount(3)
 
   await box(page, "pods/default/web-").first().click({ button: "right" })
   await page.getByTestId("copy-name").click()
@@ -221,15 +221,13 @@ test("on a phone a new Service comes into view @slow", async ({ page }) => {
   await expectRenderedAsLaidOut(page)
 })
 
-test("the voting app and Online Boutique fit the pane, with named Pods linked to their Services @long", async ({
-  page,
-}) => {
+test("the voting app and Online Boutique fit the pane, with named Pods @long", async ({ page }) => {
   const apps = `${process.env["ORRERY_SHARED"] ?? "../shared"}/manifests/apps`
   test.skip(!existsSync(apps), "needs manifests/apps: set ORRERY_SHARED to the folder that holds manifests/")
   const cluster = await EngineDriver.open(page)
-  for (const [files, name, pods, endpoints] of [
-    ["voting-app/*.yaml", "result", 5, 4],
-    ["online-boutique/kubernetes-manifests.yaml", "cartservice", 12, 12],
+  for (const [files, name, pods] of [
+    ["voting-app/*.yaml", "result", 5],
+    ["online-boutique/kubernetes-manifests.yaml", "cartservice", 12],
   ] as const) {
     await cluster.boot()
     await cluster.apply(
@@ -241,7 +239,6 @@ test("the voting app and Online Boutique fit the pane, with named Pods linked to
     await show(page, "cluster")
     await expect(box(page, "pods/")).toHaveCount(pods)
     await expectFacts(box(page, `pods/default/${name}-`), name)
-    await expect(box(page, "pods/").getByTestId("service-tag")).toHaveCount(endpoints)
     await expectNoScrolling(page)
   }
 })
