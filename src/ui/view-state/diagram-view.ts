@@ -64,9 +64,15 @@ export const offeredViews = diagramViews.filter((view) => !isLive || (view !== "
 /** Selects a view by its id. Returns false, and changes nothing, for any other value. */
 export function showView(id: unknown, { mayFold = false } = {}): boolean {
   const view = offeredViews.find((each) => each === id)
+  if (mayFold && view === "cluster" && diagramView.getState().fold === "folded") return true
   const fold = mayFold ? "allowed" : "refused"
   if (view)
-    diagramView.setState(({ visited }) => ({ view, isChosen: true, fold, visited: [...new Set([...visited, view])] }))
+    diagramView.setState(({ visited, view: before }) => ({
+      view,
+      isChosen: true,
+      fold,
+      visited: [...new Set([...visited, ...(mayFold ? [] : [before]), view])],
+    }))
   return view !== undefined
 }
 

@@ -17,10 +17,10 @@ export function useLessonDiagram(lesson: Lesson, walk: LessonState, part: Part):
   const spotlight = useSpotlight(lesson, walk, start)
   useDirectionSource("lesson", directionIn(lesson, walk, part))
   usePanelSource(useMemo(() => panelsAt(lesson, walk), [lesson, walk]))
-  // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. The switch
-  // happens once per such step, so the reader can then choose another view.
+  // Switch to the diagram view that the latest opened step names, or else to the lesson's default view. A view
+  // that the reader chooses holds until the next part.
   const viewSource = lesson.steps.slice(0, walk.open).findLast((step) => step.view) ?? lesson
-  useEffect(() => void showView(viewSource.view, { mayFold: true }), [viewSource])
+  useEffect(() => void showView(viewSource.view, { mayFold: true }), [viewSource, start])
   useEffect(() => {
     if (viewSource.view === "pod" && spotlight?.startsWith("pods/")) moveSelection(spotlight)
   }, [viewSource, spotlight])

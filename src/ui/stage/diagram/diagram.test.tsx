@@ -320,7 +320,7 @@ describe("requests on their way", () => {
   })
 
   test.each([
-    [11, [0, 125, 250]],
+    [11, [0, 250, 500]],
     [10.1, [0, 500, 1_000]],
   ])("of a frame from 10 s to %d s start after %j ms", async (until, delays) => {
     const show = vi.spyOn(Dots.prototype, "show").mockReturnValue(undefined)

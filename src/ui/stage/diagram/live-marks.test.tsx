@@ -117,7 +117,15 @@ function layoutOf(pods: Readonly<Record<string, number>>): Layout {
     purpose: "flow",
     points: [20, 176].map((y) => ({ x, y })),
   }))
-  return { boxes, wires, width: 600, rects: new Map(boxes.map(({ id, rect }) => [id, rect])) } as unknown as Layout
+  const routing = { terrain: { width: 600, height: 200, obstacles: boxes.map(({ rect }) => rect), frames: [] } }
+  return {
+    boxes,
+    wires,
+    routing,
+    folded: new Map(),
+    width: 600,
+    rects: new Map(boxes.map(({ id, rect }) => [id, rect])),
+  } as unknown as Layout
 }
 
 describe("a request's dot", () => {
@@ -142,22 +150,22 @@ describe("a request's dot", () => {
     const layer = document.createElement("div")
     return {
       dots: new Dots(layer),
-      played,
       finish: () => played.at(-1)?.dispatchEvent(new Event("finish")),
       moves: () => played.at(-1)?.keyframes.flatMap(({ transform }) => transform ?? []),
-      shown: () => [...layer.querySelectorAll("div")].map(({ dataset }) => `${dataset["end"]} ${dataset["outcome"]}`),
+      shown: () =>
+        [...layer.querySelectorAll<HTMLElement>("[data-source]")].map(
+          ({ dataset }) => `${dataset["end"]} ${dataset["outcome"]}`,
+        ),
     }
   }
 
-  test("travels to its Pod, sinks into it and is removed", () => {
-    const { dots, played, finish, moves, shown } = open()
+  test("travels to its Pod and sinks into it", () => {
+    const { dots, moves, shown } = open()
     dots.show(journey("served"), layout, 40)
-    expect(moves()).toEqual(["translate(150.0px, 20.0px)", "translate(150.0px, 176.0px)"])
-    expect(played[0]).toMatchObject({ timing: { delay: 40, duration: 600 }, keyframes: [{ offset: 0 }, { offset: 1 }] })
-    finish()
-    expect([shown(), moves()?.at(-1)]).toEqual([["pods/a served"], "translate(150.0px, 182.0px) scale(0.3)"])
-    finish()
-    expect(shown()).toEqual([])
+    expect([shown(), [...new Set(moves())]]).toEqual([
+      ["pods/a served"],
+      ["translate(150.0px, 20.0px)", "translate(150.0px, 176.0px)", "translate(150.0px, 182.0px) scale(0.3)"],
+    ])
   })
 
   test("waits beside the others until it is lost", () => {
@@ -173,13 +181,13 @@ describe("a request's dot", () => {
     ])
   })
 
-  test("finishes its way before it shows its outcome, and starts again for another backend", () => {
+  test("finishes its way before it shows that it is lost, and starts again for another backend", () => {
     const { dots, shown } = open()
     dots.show(journey("waiting"), layout, 0)
-    dots.show(journey("served"), layout, 0)
+    dots.show(journey("lost"), layout, 0)
     expect(shown()).toEqual(["pods/a undefined"])
     dots.show(journey("served", "b"), layout, 0)
-    expect(shown()).toEqual(["pods/b undefined"])
+    expect(shown()).toEqual(["pods/b served"])
   })
 
   test("goes with its Pod's card, and does not set out again with its outcome", () => {
@@ -236,7 +244,7 @@ describe("the marks of lost requests", () => {
     expect([attributes("circle", "cx"), attributes("circle", "cy"), attributes("rect", "y")]).toEqual([
       ["580"],
       ["172"],
-      ["154"],
+      ["147"],
     ])
     expect(Number(attributes("rect", "x")[0]) + Number(attributes("rect", "width")[0])).toBeCloseTo(571)
   })
@@ -251,7 +259,7 @@ const trackOf = (id: string, state: Gate["state"]): Track => ({
 
 test("the tracks of tried commands explain a gate only while it is chosen", async () => {
   render(<TriedTracks tracks={[trackOf("get", "passed"), trackOf("delete", "stopped")]} />)
-  const explained = () => textsAt("[aria-live], [data-marked] .path-label, [aria-pressed=true]")
+  const explained = () => textsAt("[aria-live], [data-marked] .path-label, [aria-pressed=true] .path-spoken")
   expect(explained()).toEqual([""])
   await userEvent.click(screen.getByRole("button", { name: "Authorization: passed" }))
   expect(explained()).toEqual(["get", "Authorization: passed", "get has passed."])

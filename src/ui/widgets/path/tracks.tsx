@@ -98,6 +98,10 @@ export function Tracks({ subject, tracks, track: current, gate: shown, isMarked,
   )
 }
 
+/** A long name, such as DefaultTolerationSeconds, may wrap before its last word. */
+const withBreaks = (words: string): ReactNode =>
+  words.split(/(?<=[A-Za-z]{15})(?=[A-Z][a-z]+\b)/).flatMap((part, i) => (i === 0 ? part : [<wbr key={i} />, part]))
+
 function GateMark({ gate }: { readonly gate: Gate }): ReactNode {
   const { state, word, isSuspect } = gate
   return (
@@ -109,7 +113,7 @@ function GateMark({ gate }: { readonly gate: Gate }): ReactNode {
       <span className="path-spoken">{`${gateText(gate)}: ${t(`state>${state}`)}${word ? "," : ""} `}</span>
       {word && (
         <span className="path-word" title={wordsText(word)}>
-          {wordsText(word)}
+          {withBreaks(wordsText(word))}
         </span>
       )}
     </>

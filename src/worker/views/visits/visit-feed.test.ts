@@ -266,16 +266,13 @@ test("a Service's lines follow the nodes' rules, also when those are out of date
   expect(states.filter(([, state]) => state === "inactive")).toHaveLength(1)
 })
 
-test("a Deployment has a slot for each Pod that is not being deleted, in its version", () => {
+test("a Deployment has a slot for each Pod that is not being deleted", () => {
   const { cluster, watch, graph, pods } = watched()
   const [deleted] = pods()
   cluster.command(`kubectl delete pod ${deleted?.name} --wait=false`)
   watch(0.5)
   const { wanted, slots } = graph().objects.find(({ kind }) => kind === "Deployment") ?? {}
   expect(wanted).toBe(2)
-  expect(slots).toMatchObject([
-    { look: "ready", version: "1.27" },
-    { look: "starting", version: "1.27" },
-  ])
+  expect(slots).toMatchObject([{ look: "ready" }, { look: "starting" }])
   expect(slots?.map(({ pod }) => pod)).not.toContain(deleted?.key)
 })

@@ -4,7 +4,9 @@ import { freePlace } from "../layout/free-place.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { typeset } from "../layout/typeset.ts"
 import { phrase, row, text } from "../layout/content.ts"
-import type { Rect } from "../../../widgets/rect.ts"
+import { contains, type Rect } from "../../../widgets/rect.ts"
+import { routesOf } from "../../../widgets/wires/router.ts"
+import type { Shape } from "../../../widgets/wires/shape.ts"
 import type { Geometry } from "./geometry.ts"
 
 export interface Note {
@@ -13,9 +15,14 @@ export interface Note {
   readonly target: Rect
 }
 
-export interface PlacedNote extends Note {
+interface Placement extends Note {
   readonly rect: Rect
   readonly lines: readonly string[]
+}
+
+export interface PlacedNote extends Placement {
+  /** The line from it to its target. */
+  readonly leader: Shape
 }
 
 /** The height that a view leaves free below itself while it has callouts. */
@@ -32,7 +39,7 @@ const detourMax = 32
 const distance = (a: Rect, b: Rect): number =>
   Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width) + Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height)
 
-function shapesOf({ type, text: words }: Note, widthMax: number): readonly Pick<PlacedNote, "rect" | "lines">[] {
+function shapesOf({ type, text: words }: Note, widthMax: number): readonly Pick<Placement, "rect" | "lines">[] {
   if (type === "action") {
     const width = textWidth(words, textSizeMin, "bold") + action.padding
     return [{ rect: { x: 0, y: 0, width, height: action.height }, lines: [words] }]
@@ -47,15 +54,28 @@ function shapesOf({ type, text: words }: Note, widthMax: number): readonly Pick<
   })
 }
 
-function nearestPlace(note: Note, taken: readonly Rect[], bounds: Rect): PlacedNote | undefined {
+function nearestPlace(note: Note, taken: readonly Rect[], bounds: Rect): Placement | undefined {
   // Distances that differ by a few pixels count as equal, and the first shape then wins.
-  const rank = ({ rect }: PlacedNote): number => Math.floor(distance(rect, note.target) / 24)
+  const rank = ({ rect }: Placement): number => Math.floor(distance(rect, note.target) / 24)
   return shapesOf(note, bounds.width)
-    .flatMap(({ rect, lines }): PlacedNote[] => {
+    .flatMap(({ rect, lines }): Placement[] => {
       const place = freePlace(note.target, rect, taken, bounds)
       return place ? [{ ...note, lines, rect: { ...rect, ...place } }] : []
     })
     .toSorted((a, b) => rank(a) - rank(b))[0]
+}
+
+function leaderOf({ rect, target }: Placement, covered: readonly Rect[], bounds: Rect): Shape {
+  // The router's coordinates start at 0, and a note may stand above or beside the view.
+  const inBounds = (each: Rect): Rect => ({
+    ...each,
+    x: Math.round(each.x - bounds.x),
+    y: Math.round(each.y - bounds.y),
+  })
+  const obstacles = [...covered.filter((each) => !contains(each, target)), target].map(inBounds)
+  const connection = { from: "note", to: "target", start: inBounds(rect), end: inBounds(target) }
+  const [route] = routesOf([connection], { width: bounds.width, height: bounds.height, obstacles, frames: [] })
+  return { points: route?.points.map(({ x, y }) => ({ x: x + bounds.x, y: y + bounds.y })) ?? [] }
 }
 
 /** Puts each note as near to its target as it can be within `bounds`. One that finds no place is left out. */
@@ -64,12 +84,13 @@ export function placeNotes(
   { obstacles, lines }: Geometry,
   bounds: Rect,
 ): readonly PlacedNote[] {
-  const placed: PlacedNote[] = []
+  const placed: Placement[] = []
   for (const note of notes) {
     const taken = [...obstacles, ...placed.map(({ rect }) => rect)]
     const clear = nearestPlace(note, [...taken, ...lines], bounds)
     const best = clear && distance(clear.rect, note.target) <= detourMax ? clear : nearestPlace(note, taken, bounds)
     if (best && (note.type === "callout" || distance(best.rect, note.target) <= actionDistanceMax)) placed.push(best)
   }
-  return placed
+  const covered = [...obstacles, ...placed.map(({ rect }) => rect)]
+  return placed.map((note) => ({ ...note, leader: leaderOf(note, covered, bounds) }))
 }

@@ -1,7 +1,8 @@
 import { useMemo, type ReactNode } from "react"
 import { useDisplay } from "../direction.ts"
 import { highlight, useHighlight } from "../highlight.ts"
-import { centre, nearestPoint, type Rect } from "../../../widgets/rect.ts"
+import type { Rect } from "../../../widgets/rect.ts"
+import { pathOf } from "../../../widgets/wires/shape.ts"
 import { isMenuAction, runSuggestedAction, useSuggestedAction } from "../suggested-action.ts"
 import type { Geometry } from "./geometry.ts"
 import { calloutLineHeight, placeNotes, type Note, type PlacedNote } from "./notes.ts"
@@ -57,13 +58,12 @@ export function Pointers({ notes, bounds, highlighted }: Props): ReactNode {
 
 const boxOf = ({ rect: { x, y, width, height } }: PlacedNote) => ({ left: x, top: y, width, height })
 
-function LeaderLine({ note: { rect, target } }: { readonly note: PlacedNote }): ReactNode {
-  const end = nearestPoint(target, centre(rect))
-  const start = nearestPoint(rect, end)
+function LeaderLine({ note: { leader } }: { readonly note: PlacedNote }): ReactNode {
+  const end = leader.points.at(-1)
   return (
     <svg aria-hidden="true" width="1" height="1" className="absolute z-6 overflow-visible text-accent">
-      <path d={`M${start.x} ${start.y}L${end.x} ${end.y}`} stroke="currentColor" strokeWidth="1.5" />
-      <circle cx={end.x} cy={end.y} r="3" fill="currentColor" />
+      <path d={pathOf(leader)} fill="none" stroke="currentColor" strokeWidth="1.5" />
+      <circle cx={end?.x} cy={end?.y} r="3" fill="currentColor" />
     </svg>
   )
 }

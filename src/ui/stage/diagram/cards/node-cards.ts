@@ -7,6 +7,7 @@ import { atEnd, badge, icon, phrase, present, row, status, text } from "../layou
 import type { Card, Phrase, Span } from "../layout/content.ts"
 import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
+import { textWidth } from "../layout/text-width.ts"
 import { rowWidth, spanGap } from "../layout/typeset.ts"
 import { describeNode } from "../machine-text.ts"
 import { agents, processCondition, processLook } from "../process-status.ts"
@@ -104,8 +105,9 @@ export function nodeHeading(
   const address =
     display.facts.includes("ips") &&
     row(phrase(text(t("views>card>name>ips"), "muted", density.small), text(host.address, "label", density.small)))
-  // In a very narrow node, the status needs the room of the ring.
-  const lead = rowWidth([state]) <= room ? frame.lead : undefined
+  // In a very narrow node, the status or the address needs the room of the ring.
+  const addressWidth = address ? textWidth(host.address, density.small, "bold") : 0
+  const lead = Math.max(rowWidth([state]), addressWidth) <= room ? frame.lead : undefined
   return { ...frame, lead, rows: [...rows, ...present(lacksZone && row(phrase(...zone.spans)), address)] }
 }
 

@@ -36,13 +36,16 @@ export function attachmentLinks(
   rects: ReadonlyMap<string, Rect>,
 ): readonly Link[] {
   const links = new Map<string, Link>()
+  const rankOf = (key: string): number =>
+    appearances.get(key)?.object.look === "ready" ? (rects.get(key)?.y ?? 0) : -1
   for (const { from, to, type, state } of graph.edges) {
     if (type !== "uses" && type !== "binds" && type !== "scales") continue
     const user = appearances.get(from)?.object
     const owner = user?.pod ? user.workload : from
     const start = rects.has(owner) ? owner : from
-    // A Pod that has started really has it, so that Pod stands for its siblings.
-    const isOutranked = links.has(`${owner} ${to}`) && user?.look !== "ready"
+    // A Pod that has started really has it. The lowest of those stands for its siblings, because its line passes none.
+    const before = links.get(`${owner} ${to}`)?.from
+    const isOutranked = before !== undefined && rankOf(from) < rankOf(before)
     if (rects.has(start) && rects.has(to) && !isOutranked)
       links.set(`${owner} ${to}`, { from: start, to, state, label: t(`views>edge>${type}`) })
   }

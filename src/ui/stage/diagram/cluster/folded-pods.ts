@@ -41,7 +41,7 @@ function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...App
     rows: [
       row(
         phrase(text(name, "name", sheet.density.body)),
-        phrase(first.hasOtherVersions && versionBadge(first)),
+        phrase(versionBadge(first)),
         atEnd(phrase(slots ?? text(`× ${pods.length}`, "muted", sheet.density.small))),
       ),
     ],

@@ -19,6 +19,7 @@ import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { arrowLength } from "../../../widgets/wires/shape.ts"
 import { etcdMemberCard, etcdSummary } from "./etcd-cards.ts"
+import { hasFailed } from "../cluster/facts.ts"
 import { controlPlaneLinks } from "./links.ts"
 
 export interface ControlPlaneFacts extends Pick<ControlPlaneView, "members" | "leases" | "servers"> {
@@ -40,7 +41,7 @@ export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   load: facts.hosts.length + Number(facts.etcd.state !== "healthy"),
   comfortableWidth: () => 100 + 340 * Math.max(1, facts.etcd.size),
   firstLevel: ({ width }) => (width < facts.etcd.size * machineWidth.wide ? level.dense : level.spacious),
-  scales: foldingScales.filter((scale) => (scale.fold ?? 0) <= fold.extras),
+  scales: foldingScales.filter((scale) => (scale.fold ?? 0) <= fold.pods),
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 
@@ -57,7 +58,8 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   const cell = Math.floor(Math.min(machineWidth.max, Math.max(machineWidth.min, fitting)))
   const area = { x: margin, width: count * (cell + machineGap) - machineGap }
   let y = margin
-  if (sheet.shows("external"))
+  const hasExternals = sheet.fold < fold.pods || hosts.some((host) => host.role === "load-balancer" && hasFailed(host))
+  if (sheet.shows("external") && hasExternals)
     y += placeExternals(sheet, facts, { ...area, y }) + (density.level < level.tight ? 24 : 16)
   for (const [index, machines] of rows.entries()) {
     const left = area.x + ((count - machines.length) * (cell + machineGap)) / 2
@@ -69,7 +71,11 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   }
   // Below the machines, so that they stay in place when etcd loses its quorum. Replication passes above it.
   y += count > 2 ? 24 : 10
-  const summary = (etcd.size > 1 || members.length > 1 || sheet.shows("keys")) && etcdSummary(sheet, etcd, members)
+  const isSplit = new Set(members.map(({ cluster }) => cluster)).size > 1
+  const summary =
+    (sheet.fold < fold.extras || isSplit) &&
+    (etcd.size > 1 || members.length > 1 || sheet.shows("keys")) &&
+    etcdSummary(sheet, etcd, members)
   const note = etcd.state === "healthy" ? summary : quorumProblem(sheet, etcd, facts.registered.size > 0)
   const noteHeight = note
     ? sheet.place(note, { ...area, y, width: Math.min(area.width, pane.width - 2 * margin) }).height
@@ -170,13 +176,19 @@ function cardOf(
 ): Card {
   const { t } = sheet
   const isRegistered = registered.has(host.name)
+  const isFolded = sheet.fold >= fold.extras
   if (process.name === "etcd")
     return etcdMemberCard(sheet, host, process, { members, size: etcd.size, quorum: etcd.quorum, isRegistered })
   if (process.lease === undefined)
-    return componentCard(sheet, host, process, { note: t("process>running"), isRegistered })
+    return componentCard(sheet, host, process, { note: t("process>running"), isRegistered, isNoteOptional: isFolded })
   const lease = leases.find(({ name, expired, holder }) => name === process.name && !expired && holder !== "")
   const note = t(
     !lease ? "views>lease>none" : lease.holder === host.name ? "views>lease>holder" : "views>activity>standby",
   )
-  return componentCard(sheet, host, process, { note, isRegistered, isStalled: !lease })
+  return componentCard(sheet, host, process, {
+    note,
+    isRegistered,
+    isStalled: !lease,
+    isNoteOptional: isFolded && lease !== undefined && lease.holder !== host.name,
+  })
 }

@@ -102,7 +102,7 @@ describe("a picture that does not fit", () => {
     const { layout, faults } = await check(shape, lesson, { width: 586, height: 250 })
     const cards = layout.boxes.filter(({ id }) => id.startsWith("slots:"))
     expect([layout.fits, layout.fold, faults]).toEqual([true, fold.pods, []])
-    expect(cards.map(boxText)).toEqual(Array.from({ length: 3 }, () => "web <ready ready ready ready>"))
+    expect(cards.map(boxText)).toEqual(Array.from({ length: 3 }, () => "web [1.0] <ready ready ready ready>"))
     expect(layout.wires.filter(({ from }) => from.startsWith("services/")).map(({ to }) => to)).toEqual(
       cards.map(({ id }) => id),
     )

@@ -161,7 +161,8 @@ function split(span: Span, room: number, isAtStart: boolean): Split {
       if (spanWidth(part(head + piece)) > room) break
       head += piece
     }
-    if (head !== "") return [part(head), { ...span, text: span.text.slice(head.length) }]
+    const tail = { ...span, text: span.text.slice(head.length) }
+    if (head !== "") return [part(head), tail.type === "badge" ? { ...tail, icon: undefined } : tail]
   }
   return isAtStart ? [span, undefined] : [undefined, span]
 }

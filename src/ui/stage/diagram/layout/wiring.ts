@@ -26,6 +26,8 @@ interface Placed extends Size {
   readonly links: readonly Link[]
 }
 
+const textGap = 6
+
 /** What a box covers. A heading has no frame, so a wire may pass between its text and its buttons. */
 export function inkOf({ rect, frame, lines, lead, padding, isCentred }: Box): readonly Rect[] {
   if (lines.length === 0) return []
@@ -44,7 +46,9 @@ export function inkOf({ rect, frame, lines, lead, padding, isCentred }: Box): re
     width,
     height,
   }
-  return padding.right > 0 ? [text, { ...rect, x: rect.x + rect.width - padding.right, width: padding.right }] : [text]
+  // Text without a frame needs more distance from a wire than a card does.
+  const ink = { ...text, width: Math.min(width + textGap, rect.x + rect.width - text.x) }
+  return padding.right > 0 ? [ink, { ...rect, x: rect.x + rect.width - padding.right, width: padding.right }] : [ink]
 }
 
 function terrainOf({ boxes, rects, width, height }: Placed): Terrain {

@@ -18,18 +18,19 @@ export interface Inside {
 }
 
 /** So many Pods stand for the rest. */
-const podsMax = 12
+const podsMax = { whole: 12, folded: 3 }
 /** Healthy Pods keep the other places, or a partial outage would look like a total one. */
-const problemsFirst = 4
+const problemsShare = 1 / 3
 
-function sampleOf(pods: readonly GraphObject[]): readonly GraphObject[] {
+function sampleOf(pods: readonly GraphObject[], size: number): readonly GraphObject[] {
+  const problemsFirst = Math.round(size * problemsShare)
   const broken = pods.filter(({ problem }) => problem)
   const ranked = [
     ...broken.slice(0, problemsFirst),
     ...pods.filter(({ problem }) => !problem),
     ...broken.slice(problemsFirst),
   ]
-  const kept = new Set(ranked.slice(0, podsMax))
+  const kept = new Set(ranked.slice(0, size))
   return pods.filter((pod) => kept.has(pod))
 }
 
@@ -48,7 +49,7 @@ function graphOf({ graph, appearances }: MapFacts, objects: readonly GraphObject
   return { nodes: objects.map(({ key }) => ({ id: key })), links, keepsOrder: true }
 }
 
-export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[]): Inside {
+export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[], isFolded = false): Inside {
   const shown = (objects: readonly GraphObject[]): readonly GraphObject[] =>
     objects.filter((each) => isShown(facts, each))
   const revisions = shown(unit.revisions).filter(
@@ -60,7 +61,9 @@ export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[]):
   )
   const ownerRank = ({ key }: GraphObject): number =>
     unit.revisions.findIndex((owner) => owner.key === ownerOf.get(key))
-  const pods = sampleOf(unit.pods).toSorted((a, b) => ownerRank(a) - ownerRank(b))
+  const pods = sampleOf(unit.pods, podsMax[isFolded ? "folded" : "whole"]).toSorted(
+    (a, b) => ownerRank(a) - ownerRank(b),
+  )
   // A claim stands beside the Pods that use it. So does an account in a lesson on those, and all that a lone Pod uses.
   const isOfPods = ({ ties, objects }: Chain): boolean =>
     unit.object.role === "pod" ||

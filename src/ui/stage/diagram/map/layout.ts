@@ -17,11 +17,11 @@ import { mapText } from "./text.ts"
 
 const enlargements = [2.2, 2, 1.8, 1.65, 1.5, 1.35, 1.2, 1.1]
 
-/** The map fills a projector by itself. It is first made smaller, then tighter, and only then arranged another way. At last, open cards lose their details. */
+/** The map fills a projector by itself. It is first made smaller, then tighter, and only then arranged another way. At last, open cards lose their details and most of their Pods. */
 const scales: readonly Scale[] = [
   ...enlargements.map((zoom) => ({ level: level.snug, zoom })),
   ...[level.snug, level.tight, level.dense, level.packed].map((each) => ({ level: each, zoom: 1 })),
-  { level: level.packed, zoom: 1, fold: fold.extras },
+  ...[fold.extras, fold.pods].map((each) => ({ level: level.packed, zoom: 1, fold: each })),
 ]
 
 export function mapSubject(model: MapModel): Subject {
@@ -29,7 +29,8 @@ export function mapSubject(model: MapModel): Subject {
   const [cause] = facts.system.faults
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
-    scales,
+    // The user has opened a card for its details.
+    scales: opened || facts.openPod ? scales.filter((scale) => !scale.fold) : scales,
     fillsPane: true,
     summary: cause && sentences(faultSentence(cause, cause.reachesVisitors), otherFaultsText(facts.system.faults)),
     isPlacedInOrder: true,

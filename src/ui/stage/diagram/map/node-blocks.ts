@@ -9,6 +9,7 @@ import { terminatingPhrase } from "../cards/object-card.ts"
 import type { Effort } from "../layered/arrangements.ts"
 import { fittedBlock, type Block } from "../layout/block.ts"
 import { phrase, present, row, text, type Card, type IconName } from "../layout/content.ts"
+import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
 import { briefBlock, leadOf, faultWords, usualWords, type Brief } from "./closed-card.ts"
@@ -107,7 +108,8 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
       return brief(content)
     }
     case "open": {
-      const inside = model.insides.get(id) ?? insideOf(facts, node.unit, node.chains)
+      const isFolded = sheet.fold >= fold.pods
+      const inside = (!isFolded && model.insides.get(id)) || insideOf(facts, node.unit, node.chains, isFolded)
       return openBlock(sheet, facts, inside, { widths, effort, fault, spoken: spokenOf(id, facts.system) })
     }
     case "missing": {

@@ -17,6 +17,9 @@ const endMillis = { served: 220, lost: 1_100, unknown: 300 }
 /** How long an invisible dot waits to be swept away, before it removes itself. */
 const lingerMillis = 700
 
+/** The time of the current frame. An animation that started later than that would be invisible in it. */
+const frameTime = (): CSSNumberish | null => (document.timeline as DocumentTimeline | undefined)?.currentTime ?? null
+
 const at = ({ x, y }: Point): string => `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`
 
 const shownAt = (point: Point): Keyframe => ({ transform: at(point), opacity: 1 })
@@ -149,12 +152,13 @@ class Dot {
     const isLost = outcome === "lost"
     // A cross bounces back the way it came. Where that way is short or level, it would land on a card's text.
     const fall = end.y - (this.#course.lastLeg[0]?.y ?? end.y)
-    const bounced = fall > bounceHeight ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - bounceHeight } : from
+    const bounces = isLost && fall > bounceHeight
+    const bounced = bounces ? { x: queued.x + (queued.x - end.x) / 2, y: from.y - bounceHeight } : from
     const to = isLost ? bounced : { ...from, y: end.y + 6 }
     const keyframes = [
       shownAt(from),
-      { opacity: 1, offset: isLost ? 0.6 : 0 },
-      { transform: `${at(to)} scale(${isLost ? 1 : 0.3})`, opacity: 0 },
+      { opacity: 1, offset: bounces ? 0.6 : 0 },
+      { transform: `${at(to)} scale(${bounces ? 1 : 0.3})`, opacity: 0 },
     ]
     this.#animate(keyframes, { duration: endMillis[outcome] }, () => this.remove())
   }
@@ -164,7 +168,7 @@ class Dot {
     this.#animation?.cancel()
     this.#animation = this.element.animate(keyframes, { ...timing, fill: "forwards" })
     // Without a start time, the page would draw further frames to get one from the compositor.
-    this.#animation.startTime = this.#phase === "visiting" ? this.#createdAt : document.timeline.currentTime
+    this.#animation.startTime = this.#phase === "visiting" ? this.#createdAt : frameTime()
     if (onFinish) this.#animation.addEventListener("finish", onFinish, { once: true })
   }
 }
