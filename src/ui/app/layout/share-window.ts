@@ -70,7 +70,7 @@ export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenP
   const columns = {
     reader: clamp(320, width * 0.32, 580),
     sandbox: clamp(380, width * 0.32, 580),
-    brief: clamp(300, width * 0.23, 480),
+    brief: clamp(300, width * 0.24, 480),
   }
   const stageWidth =
     width - columns[editorPlace === "files" ? "brief" : editorPlace === "column" ? "sandbox" : "reader"]

@@ -17,8 +17,26 @@ export function reportHeight(part: HTMLElement | null): () => void {
   // An observer must not resize an ancestor in the same frame.
   const observer = new ResizeObserver(() => (frame = requestAnimationFrame(report)))
   observer.observe(part)
+  const stopKeeping = keepInView(part, scroller)
   return () => {
+    stopKeeping()
     observer.disconnect()
     cancelAnimationFrame(frame)
   }
+}
+
+/**
+ * A reading area that has room for earlier parts shows them. When it shrinks again, as on a phone's return from the
+ * terminal to the diagram, they must give way, and not the current part.
+ */
+function keepInView(part: HTMLElement, scroller: HTMLElement): () => void {
+  let height = scroller.clientHeight
+  const observer = new ResizeObserver(() => {
+    const wasAtEnd = scroller.scrollTop + height >= scroller.scrollHeight - 1
+    const abovePart = part.getBoundingClientRect().top - scroller.getBoundingClientRect().top
+    if (wasAtEnd) scroller.scrollTop += Math.max(0, Math.min(height - scroller.clientHeight, abovePart))
+    height = scroller.clientHeight
+  })
+  observer.observe(scroller)
+  return () => observer.disconnect()
 }
