@@ -31,7 +31,8 @@ const projects = {
 
 function projectOf(path: string): keyof typeof projects {
   const source = readFileSync(path, "utf8")
-  const subject = path.startsWith("src/ui/") || /import.*\.tsx"/.test(source) ? "page" : "engine"
+  const subject =
+    path.startsWith("src/ui/") || /import.*(\.tsx"|\/diagram\/fixtures\/)/.test(source) ? "page" : "engine"
   const changesProcess = /\bvi\.(mock|doMock|stubGlobal)\(|@vitest-environment|\/fake-browser\.ts"/.test(source)
   return changesProcess ? `${subject}-isolated` : subject
 }

@@ -23,7 +23,7 @@ test("a lesson's editor is as large as its text, and the Browser stands below it
     16,
     21,
   ])
-  expect([short, long].map((each) => 1366 - each!.sizes.reader - each!.sizes.manifest)).toEqual([557, 480])
+  expect([short, long].map((each) => 1366 - each!.sizes.reader - each!.sizes.manifest)).toEqual([557, 492])
 })
 
 test("a project's Browser stands beside the picture only where that leaves it wide enough", () => {

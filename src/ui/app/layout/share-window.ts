@@ -77,7 +77,7 @@ export function shareWindow(window: Size, panes: Panes & Pick<Settings, "hiddenP
 
   const { lines, columns: characters, barsHeight } = needs.editor
   const textWidth = editor.margins + characters * editor.columnWidth
-  const editorWidthMax = Math.min(640, width * 0.33, stageWidth - pictureWidthMin)
+  const editorWidthMax = Math.min(640, width * 0.32, stageWidth - pictureWidthMin)
   const editorWidth = clamp(editor.widthMin, textWidth, editorWidthMax)
   const textHeight = editor.lineHeight * clamp(editor.linesMin, lines + editor.spareLines, Infinity)
   const editorHeightMax = Math.max(barsHeight + editor.linesMax * editor.lineHeight, height * 0.6)
