@@ -18,6 +18,9 @@ const partsOfMachines: readonly DiagramPart[] = [
 /** The map's closed cards have none of these. */
 const partsInsideWorkloads: readonly DiagramPart[] = ["replicasets", "probes", "config", "storage", "rbac", "entrances"]
 
+const hasVisitors = ({ visits }: ClusterFacts, { parts }: Display): boolean =>
+  parts.includes("users") && visits.sources.length > 0
+
 function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
   const { hosts, openNode, overview } = facts
   // Without the nodes, the Pods of a dead one show that. No card would show any other fault of a machine.
@@ -25,6 +28,7 @@ function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
     host.role === "worker" && !isHealthy(host) && podsOn(facts, host.name).length > 0
   return (
     Boolean(openNode ?? overview) ||
+    (isSubject(display, "nodes") && !hasVisitors(facts, display)) ||
     hosts.some((host) => namesMachine(facts, host) || (hasFailed(host) && !isShownByPods(host))) ||
     partsOfMachines.some((part) => isSubject(display, part))
   )
@@ -34,7 +38,9 @@ function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
 export function foldedDisplay(facts: ClusterFacts, whole: Display, step: number): Display {
   const display = step >= fold.services ? { ...whole, facts: [] } : whole
   const isDue = step >= (facts.hosts.some(hasFailed) ? fold.services : fold.nodes)
-  if (!isDue || isAboutMachines(facts, display) || isSubject(display, "entrances")) return display
+  // The nodes give way only to the visitors' way to the Pods.
+  const isWorthIt = hasVisitors(facts, display) && withRole(facts, "pod").length > 0
+  if (!isDue || !isWorthIt || isAboutMachines(facts, display) || isSubject(display, "entrances")) return display
   const parts = display.parts.map((part) => (part === "nodes" ? "pods" : part))
   return { ...display, parts: isSubject(display, "namespaces") ? parts : parts.filter((part) => part !== "namespaces") }
 }

@@ -136,6 +136,11 @@ describe("a picture that does not fit", () => {
     expect(lower!.layout.boxes.filter(isFault).map(boxText)).toEqual([expect.stringContaining("node-3")])
   })
 
+  test("keeps the nodes of an empty cluster", async () => {
+    const result = await check({ ...shape, tiers: [] }, {}, { width: 700, height: 90 })
+    expect(idsOf(result)).toEqual(expect.arrayContaining(["node-1", "node-2", "node-3"]))
+  })
+
   test("ends as the map, with one card for each workload", async () => {
     const tiers = ["web", "api", "db", "cache", "queue"].map((name) => ({ name, pods: [0, 1, 2] }))
     const result = await check({ ...shape, tiers }, lesson, { width: 390, height: 200 })
