@@ -86,12 +86,12 @@ test("polls an idle cluster once in each simulated second, and at once after a c
   expect(polledAt.slice(-5)).toEqual([72_000, 73_000, 74_000, 75_000, 75_500])
 })
 
-test("at rest, waits for the next second even after a change", () => {
+test("at rest, waits five seconds even after a change", () => {
   const scheduler = new FrameScheduler(vi.fn(), () => realTime)
   scheduler.soon()
   runAnimationFrame()
   scheduler.rest()
-  vi.advanceTimersByTime(999)
+  vi.advanceTimersByTime(4_999)
   expect(callbacks).toHaveLength(0)
   vi.advanceTimersByTime(1)
   expect(callbacks).toHaveLength(1)

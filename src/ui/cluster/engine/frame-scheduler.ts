@@ -7,6 +7,8 @@ const activeMillis = 100
 const activePolls = 10
 /** The interval while only routine things happen in real time, such as user traffic. */
 const routineMillis = 500
+/** The interval while nobody is watching. A change in the cluster, or any input, ends it. */
+const restingMillis = 5_000
 /** A paused world changes only on request. */
 const pausedMillis = 1_000
 /**
@@ -61,10 +63,10 @@ export class FrameScheduler {
     this.#postpone(routineMillis)
   }
 
-  /** Like `atNextSecond`, even after a change, because nobody is watching. */
+  /** Postpones the next poll even after a change, because nobody is watching. */
   rest(): void {
     this.#pollsSinceChange = activePolls
-    this.atNextSecond()
+    this.#postpone(restingMillis)
   }
 
   /** Browsers give no animation frames to an iframe that is out of sight. With this on, a timer stands in for them. */
