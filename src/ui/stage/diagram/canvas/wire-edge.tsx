@@ -30,6 +30,10 @@ const isFaded = ({ from, to }: Wire, end: string | undefined): boolean =>
 export const isDrawn = ({ from, to, isOnDemand }: Wire, end: string | undefined): boolean =>
   !isOnDemand || from === end || to === end
 
+/** Dots travel over such a wire and behind the cards, so that they cover no text. Any other wire may end on a card's edge. */
+const carriesDots = ({ purpose, points, lane, isStopped, isBlocked }: Wire): boolean =>
+  purpose === "flow" && !isStopped && !isBlocked && (lane !== undefined || points.length <= 4)
+
 /** The React Flow edge for a wire. Cards describe the same relations in words, so screen readers skip it. */
 const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   id: `${wire.from} ${wire.to} ${wire.anchor ?? ""}`,
@@ -37,7 +41,7 @@ const edgeOf = (wire: Wire, end: string | undefined): WireEdge => ({
   source: wire.from,
   target: wire.to,
   data: { wire, isFaded: isFaded(wire, end) },
-  zIndex: 3,
+  zIndex: carriesDots(wire) ? 1 : 3,
   // React Flow leaves out its default label only for null, which its types do not allow.
   ariaLabel: null as never,
   domAttributes: { "aria-hidden": true },

@@ -2,7 +2,7 @@
 import { baseName } from "../../../../core/base/base-name.ts"
 import { groupBy } from "../../../../core/base/group.ts"
 import type { Appearance } from "../cards/appearance.ts"
-import { objectFrame, versionBadge } from "../cards/object-card.ts"
+import { objectFrame, revisionBadge, versionBadge } from "../cards/object-card.ts"
 import { slotsSpan } from "../cards/slots.ts"
 import { atEnd, phrase, row, text, type Card } from "../layout/content.ts"
 import { fold } from "../layout/density.ts"
@@ -33,15 +33,21 @@ function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...App
     slotColours: pods.map(({ colour }) => colour),
   })
   const name = baseName(workload)
+  const frame = objectFrame({ ...first, object: { ...first.object, name, problem: undefined } })
+  const haveFailed = pods.every(({ object }) => object.look === "failed")
+  const { revision } = first.object
+  // A rollout that keeps the image has only revision numbers to tell its Pods apart.
+  const isRolling = !first.hasOtherVersions && revision !== undefined && revision.stage !== "current"
   return {
-    ...objectFrame({ ...first, object: { ...first.object, name, problem: undefined } }),
+    ...frame,
+    marks: haveFailed ? ["identity", "problem"] : frame.marks,
     id,
     selects: workload,
     description: sentences(...pods.map(({ description }) => description)),
     rows: [
       row(
         phrase(text(name, "name", sheet.density.body)),
-        phrase(versionBadge(first)),
+        phrase(isRolling ? revisionBadge(sheet, revision) : versionBadge(first)),
         atEnd(phrase(slots ?? text(`× ${pods.length}`, "muted", sheet.density.small))),
       ),
     ],

@@ -35,6 +35,8 @@ function withJunctions(sheet: Sheet, links: readonly FlowLink[], stranded: reado
     const id = `junction:${first}`
     const place = { x: centre(sheet.rects.get(first) ?? channel).x, y: channel.y + channel.height * 0.45, width: 1 }
     sheet.place({ id, frame: "none", rows: [], isOverlay: true }, { ...place, height: 1 })
+    // Its wires meet in one point.
+    sheet.rects.set(id, { x: Math.floor(place.x), y: Math.round(place.y), width: 0, height: 0 })
     return [
       ...members.map(([from]): FlowLink => ({ from, to: id, state: "active" })),
       ...own.map((link) => ({ ...link, from: id })),

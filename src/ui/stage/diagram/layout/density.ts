@@ -38,10 +38,12 @@ export const fold = {
   pods: 2,
   /** Healthy workloads, and the control plane. */
   controllers: 3,
+  /** The facts that were asked for. Until then, they keep Pods from becoming slots. */
+  facts: 4,
   /** The nodes go, or stand below each other, so that each Pod's card has a whole line. */
-  nodes: 4,
-  /** The Services that no request passes, and the facts that were asked for. */
-  services: 5,
+  nodes: 5,
+  /** The Services that no request passes. */
+  services: 6,
 } as const
 
 /** A level of detail, and how much the whole view is enlarged. */
@@ -70,7 +72,7 @@ export const scales: readonly Scale[] = [
 /** For a view that can fold. */
 export const foldingScales: readonly Scale[] = [
   ...scales,
-  ...[fold.extras, fold.pods, fold.controllers, fold.nodes, fold.services].map((each) => ({
+  ...[fold.extras, fold.pods, fold.controllers, fold.facts, fold.nodes, fold.services].map((each) => ({
     level: level.packed,
     zoom: 1,
     fold: each,

@@ -123,9 +123,11 @@ describe("a picture that does not fit", () => {
   })
 
   test("keeps the facts that were asked for, while another fold makes it fit", async () => {
-    const { layout } = await check(shape, { ...lesson, facts: ["ips"] }, { width: 586, height: 340 })
-    const pods = layout.boxes.filter(({ id }) => id.startsWith("pods/"))
-    expect([layout.fits, pods.filter((pod) => boxText(pod).includes("10.244.1.2")).length]).toEqual([true, 12])
+    const results = await Promise.all(
+      [330, 350, 370, 390].map((height) => check(shape, { facts: ["ips"] }, { width: 928, height })),
+    )
+    const { layout } = results.find((each) => each.layout.fold === fold.controllers)!
+    expect(layout.boxes.filter((box) => boxText(box).includes("10.244.1.2"))).toHaveLength(12)
   })
 
   test("keeps a machine that has died, or else shows that on one of its Pods", async () => {

@@ -71,5 +71,5 @@ function DotLayer({ layout, asDrawn }: Props): ReactNode {
       dots.clear()
     }
   }, [])
-  return <div ref={layer} aria-hidden="true" className="absolute z-5" data-testid="request-dots" data-no-export />
+  return <div ref={layer} aria-hidden="true" className="absolute z-1" data-testid="request-dots" data-no-export />
 }
