@@ -6,6 +6,7 @@ import { typeset } from "../layout/typeset.ts"
 import { phrase, row, text } from "../layout/content.ts"
 import { contains, type Rect } from "../../../widgets/rect.ts"
 import { routesOf } from "../../../widgets/wires/router.ts"
+import type { Segment } from "../../../widgets/wires/terrain.ts"
 import type { Shape } from "../../../widgets/wires/shape.ts"
 import type { Geometry } from "./geometry.ts"
 
@@ -65,7 +66,7 @@ function nearestPlace(note: Note, taken: readonly Rect[], bounds: Rect): Placeme
     .toSorted((a, b) => rank(a) - rank(b))[0]
 }
 
-function leaderOf({ rect, target }: Placement, covered: readonly Rect[], bounds: Rect): Shape {
+function leaderOf({ rect, target }: Placement, covered: readonly Rect[], lines: readonly Rect[], bounds: Rect): Shape {
   // The router's coordinates start at 0, and a note may stand above or beside the view.
   const inBounds = (each: Rect): Rect => ({
     ...each,
@@ -73,8 +74,17 @@ function leaderOf({ rect, target }: Placement, covered: readonly Rect[], bounds:
     y: Math.round(each.y - bounds.y),
   })
   const obstacles = [...covered.filter((each) => !contains(each, target)), target].map(inBounds)
+  const segments = lines
+    .filter(({ width, height }) => width === 0 || height === 0)
+    .map(inBounds)
+    .map(({ x, y, width, height }): Segment => [
+      { x, y },
+      { x: x + width, y: y + height },
+    ])
   const connection = { from: "note", to: "target", start: inBounds(rect), end: inBounds(target) }
-  const [route] = routesOf([connection], { width: bounds.width, height: bounds.height, obstacles, frames: [] })
+  const [route] = routesOf([connection], { width: bounds.width, height: bounds.height, obstacles, frames: [] }, [
+    { from: "", to: "", segments },
+  ])
   return { points: route?.points.map(({ x, y }) => ({ x: x + bounds.x, y: y + bounds.y })) ?? [] }
 }
 
@@ -92,5 +102,5 @@ export function placeNotes(
     if (best && (note.type === "callout" || distance(best.rect, note.target) <= actionDistanceMax)) placed.push(best)
   }
   const covered = [...obstacles, ...placed.map(({ rect }) => rect)]
-  return placed.map((note) => ({ ...note, leader: leaderOf(note, covered, bounds) }))
+  return placed.map((note) => ({ ...note, leader: leaderOf(note, covered, lines, bounds) }))
 }

@@ -102,5 +102,6 @@ export function routeOf(link: Link, { rects, wires, routing }: Wiring & Pick<Pla
   return known.get(name) ?? { points: [] }
 }
 
+/** A wire that is on demand has no label, because the others of its card are routed without knowing of it. */
 export const routed = (wire: Wire, wiring: Wiring & Pick<Placed, "rects">): Wire =>
-  wire.isOnDemand ? { ...wire, ...routeOf(wire, wiring) } : wire
+  wire.isOnDemand ? { ...wire, ...routeOf({ ...wire, label: undefined }, wiring) } : wire
