@@ -84,7 +84,7 @@ test("with WCAG's text spacing, the diagram's cards grow and the terminal scroll
   await page.addStyleTag({
     content: "* { line-height: 1.5 !important; letter-spacing: 0.12em !important; word-spacing: 0.16em !important }",
   })
-  const name = page.getByTestId("diagram-view").getByText("kubectl", { exact: true })
+  const name = page.getByTestId("diagram-view").getByText("node-1", { exact: true })
   await expect.poll(() => name.evaluate((span) => span.scrollWidth - span.clientWidth)).toBe(0)
   await terminal.run("kubectl get pods -n kube-system -o wide")
   const overflow = await page.locator(".xterm").evaluate(({ parentElement: scroller }) => {

@@ -9,7 +9,7 @@ import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { isNamed } from "../named.ts"
 import { sentences } from "../scene.ts"
-import type { ClusterFacts } from "./facts.ts"
+import { withRole, type ClusterFacts } from "./facts.ts"
 
 const prefix = "slots:"
 
@@ -60,15 +60,23 @@ function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...App
  */
 export function foldPods(
   sheet: Sheet,
-  { named }: ClusterFacts,
+  facts: ClusterFacts,
   owner: string,
   pods: readonly Appearance[],
   problemOf: (pod: Appearance) => string,
 ): FoldedPods {
-  // A slot cannot show the facts that were asked for. They go at a later fold.
-  if (sheet.fold < fold.pods || sheet.display.facts.length > 0) return { single: pods, shared: [] }
+  // A slot cannot show the facts that were asked for.
+  const hasFacts = sheet.display.facts.length > 0
+  if (sheet.fold < (hasFacts ? fold.facts : fold.pods)) return { single: pods, shared: [] }
+  const showsFacts = (pod: Appearance): boolean =>
+    hasFacts &&
+    pod === withRole(facts, "pod").find(({ object }) => object.pod?.node && object.workload === pod.object.workload)
   const reasonToKeep = (pod: Appearance): string =>
-    problemOf(pod) + named.filter((key) => isNamed([key], pod.object.key)).join()
+    [
+      problemOf(pod),
+      showsFacts(pod) ? "facts" : "",
+      ...facts.named.filter((key) => isNamed([key], pod.object.key)),
+    ].join("")
   const kept = [
     ...groupBy(
       pods.filter((pod) => reasonToKeep(pod) !== ""),

@@ -36,7 +36,7 @@ function isAboutMachines(facts: ClusterFacts, display: Display): boolean {
 
 /** The display at a step of `fold`. Areas replace the nodes. That happens one step later if a node has died. */
 export function foldedDisplay(facts: ClusterFacts, whole: Display, step: number): Display {
-  const display = step >= fold.facts ? { ...whole, facts: [] } : whole
+  const display = step >= fold.services ? { ...whole, facts: [] } : whole
   const isDue = step >= (facts.hosts.some(hasFailed) ? fold.services : fold.nodes)
   // The nodes give way only to the visitors' way to the Pods.
   const isWorthIt = hasVisitors(facts, display) && withRole(facts, "pod").length > 0

@@ -38,11 +38,11 @@ export const fold = {
   pods: 2,
   /** Healthy workloads, and the control plane. */
   controllers: 3,
-  /** The facts that were asked for. Until then, they keep Pods from becoming slots. */
+  /** Pods become slots although facts were asked for. One Pod of each workload still shows those. */
   facts: 4,
   /** The nodes go, or stand below each other, so that each Pod's card has a whole line. */
   nodes: 5,
-  /** The Services that no request passes. */
+  /** The Services that no request passes, and all facts. */
   services: 6,
 } as const
 

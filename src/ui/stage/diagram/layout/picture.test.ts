@@ -130,6 +130,14 @@ describe("a picture that does not fit", () => {
     expect(layout.boxes.filter((box) => boxText(box).includes("10.244.1.2"))).toHaveLength(12)
   })
 
+  test("keeps those facts on one Pod when its siblings become slots", async () => {
+    const { layout } = await check(shape, { ...lesson, facts: ["ips"] }, { width: 586, height: 290 })
+    expect([layout.fold, layout.boxes.filter((box) => boxText(box).includes("10.244.1.2")).length]).toEqual([
+      fold.facts,
+      1,
+    ])
+  })
+
   test("keeps a machine that has died, or else shows that on one of its Pods", async () => {
     const [higher, lower] = await Promise.all(
       [260, 190].map((height) => check({ ...shape, hasDeadNode: true }, lesson, { width: 586, height })),

@@ -50,7 +50,11 @@ function marksOf(t: Text, losses: readonly Loss[], layout: Layout): readonly Los
   // The words have a background, so they may lie on a frame's border.
   const labelPlace = (point: Point, words: string): Rect | undefined => {
     const size = { width: textWidth(words, labelSize, "bold") + 8, height: labelHeight }
-    const places = [crossRadius + 2, 3 * crossRadius].flatMap((gap) => placesAround(point, size, gap))
+    // In a low gap between two rows, the words stand a little higher than the cross.
+    const anchors = [point, { ...point, y: point.y - labelHeight / 2 + 2 }]
+    const places = [crossRadius + 2, 3 * crossRadius].flatMap((gap) =>
+      anchors.flatMap((anchor) => placesAround(anchor, size, gap)),
+    )
     return firstFreePlace(places, { ...layout.routing.terrain, obstacles: taken, frames: [] }, lines)
   }
   const workloadOf = ({ end }: Course): string | undefined =>
