@@ -1,5 +1,4 @@
 import { expect, test, type Page } from "@playwright/test"
-import { Lanes, pointOn } from "../src/ui/stage/diagram/packets/lanes.ts"
 import { focusAndPress, press, pressShortcut } from "./support/keyboard.ts"
 import {
   clickControl,
@@ -99,7 +98,25 @@ test("the W shortcut without a selection explains what to select @slow", async (
   await expect(page.getByTestId("why")).toContainText("Select a Pod")
 })
 
+/** The place of a request in flight, which is the only small filled circle on the canvas. */
+function findRequest(canvas: HTMLCanvasElement): { x: number; y: number } {
+  const { data, width, height } = canvas.getContext("2d")!.getImageData(0, 0, canvas.width, canvas.height)
+  const box = canvas.getBoundingClientRect()
+  const scale = width / box.width
+  const filledCorners = (x: number, y: number, distance: number): number =>
+    [-1, 1]
+      .flatMap((dx) => [-1, 1].map((dy) => (y + dy * distance) * width + x + dx * distance))
+      .filter((pixel) => data[4 * pixel + 3] === 255).length
+  for (let y = 0; y < height; y++)
+    for (let x = 0; x < width; x++)
+      if (filledCorners(x, y, Math.round(2 * scale)) === 4 && filledCorners(x, y, Math.round(6 * scale)) === 0)
+        return { x: box.x + x / scale, y: box.y + y / scale }
+  throw new Error("No request is drawn")
+}
+
 test("an event log entry and a message in flight can be explained @slow", async ({ page }) => {
+  // With reduced motion, only a message's lane is drawn.
+  await page.emulateMedia({ reducedMotion: "no-preference" })
   await openMockEngine(page)
   await clickControl(page, "display-messages")
   await page.getByRole("menuitemradio", { name: "Routine messages too" }).click()
@@ -108,15 +125,8 @@ test("an event log entry and a message in flight can be explained @slow", async 
   await line.hover()
   await line.getByTestId("ask-why").click()
   await expect(page.getByTestId("why-question")).toHaveText("Why? You crashed the machine node-2.")
-  // In the mock engine's frame, node-1's heartbeat is 60% of the way to the API server.
-  const ends = ["node-1", "control-plane/kube-apiserver"] as const
-  const rectOf = (id: string) =>
-    page.locator(`[data-box="${id}"]`).evaluate((box) => box.getBoundingClientRect().toJSON() as DOMRect)
   await waitForStableRendering(page)
-  const rects = await Promise.all(ends.map(async (id) => [id, await rectOf(id)] as const))
-  const lane = new Lanes(new Map(rects)).between(...ends)
-  if (!lane) throw new Error("The message has no lane")
-  const { x, y } = pointOn(lane, 0.6)
+  const { x, y } = await page.getByTestId("overlay").evaluate(findRequest)
   await page.mouse.click(x, y)
   await expect(page.getByTestId("why-question")).toHaveText(/^Why was this sent\? .+, from \S+ to \S+$/)
   await savePicture(page, "why-packet")

@@ -191,6 +191,7 @@ test.for<readonly [string, Options?]>([
   ["kubectl get --raw /api/v1/namespaces/default"],
   [`kubectl exec client -- echo "curl: (6) Could not resolve host: till"`],
   ["kubectl exec client -- cat /etc/missing"],
+  ["curl http://till.example/"],
   ["kubectl get pods | grep missing"],
   ["echo “quoted” 'NAME'"],
   ["for i in 1 2; do kubectl get node node-$i; done"],

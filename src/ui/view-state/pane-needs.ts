@@ -16,6 +16,8 @@ export interface PaneNeeds {
   readonly isTerminalUsed: boolean
   /** The height of the diagram's pane at which it leaves nothing out. 0 while it has that much. */
   readonly pictureHeight: number
+  /** The same for a figure that takes the diagram's place. */
+  readonly figureHeight: number
   /** That of the notice in the text column. */
   readonly noticeHeight: number
 }
@@ -24,6 +26,7 @@ export const initialNeeds: PaneNeeds = {
   editor: { lines: 0, columns: 0, barsHeight: 36 },
   isTerminalUsed: false,
   pictureHeight: 0,
+  figureHeight: 0,
   noticeHeight: 0,
 }
 
@@ -34,6 +37,8 @@ export const usePaneNeeds = (): PaneNeeds => useStore(needs)
 /** Call when another text is opened or a message appears, and never for a keystroke. */
 export const reportEditorNeed = (need: Partial<EditorNeed>): void =>
   needs.setState(({ editor }) => ({ editor: { ...editor, ...need } }))
+
+export const reportFigureNeed = (figureHeight: number): void => needs.setState({ figureHeight })
 
 export const reportNoticeHeight = (noticeHeight: number): void => needs.setState({ noticeHeight })
 

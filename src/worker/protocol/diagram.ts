@@ -436,3 +436,7 @@ export interface SequenceMessage {
   /** A write, an error, or a watch event that led to a write. The rest is shown on request. */
   readonly essential: boolean
 }
+
+/** A Service that lags a moment behind its Pods has only the plain symptom. */
+export const isBrokenService = ({ look, problem }: Pick<GraphObject, "look" | "problem">): boolean =>
+  look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints"

@@ -18,8 +18,11 @@ export const unresolvedName: Rule = (situation) => {
   // The laptop resolves names as a Pod in `default` does. A machine, a Docker container or an unknown Pod may not.
   if (!call && (inside || host !== undefined || /\b(docker|podman|ssh)\b/.test(line))) return undefined
   const own = namespace ?? (call ? namespaceOfCall(situation, call) : "default")
-  const isKnownNamespace = namesOf(objectsNamed(situation, "namespaces")).includes(own)
-  if (homes.includes(own) || (!isKnownNamespace && !/^[\w-]+\.[\w-]+(\.svc|$)/.test(address))) return undefined
+  const namespaces = namesOf(objectsNamed(situation, "namespaces"))
+  // On the laptop, a name such as shop.example is a site's, unless its second part looks like a misspelt namespace.
+  const mayBeNamespace = /^[\w-]+\.[\w-]+$/.test(address) && Boolean(call ?? nearest(own, namespaces))
+  const namesService = namespaces.includes(own) || mayBeNamespace || /^[\w-]+\.[\w-]+\.svc/.test(address)
+  if (homes.includes(own) || !namesService) return undefined
   const at = line.lastIndexOf(address)
   const insertWith = (meant: string): ReturnType<typeof insert> =>
     at < 0 ? undefined : insert(situation, line.slice(0, at) + replaceWord(line.slice(at), address, meant))

@@ -1,5 +1,5 @@
 import { FlaskConical, Network, X } from "lucide-react"
-import { useEffect, type ReactNode } from "react"
+import { useEffect, useRef, type ReactNode } from "react"
 import { useStore } from "zustand"
 import { experimentEngine } from "../../cluster/engine/connection.ts"
 import { isSandboxed } from "../../cluster/engine/visit.ts"
@@ -10,6 +10,7 @@ import { experimentOn } from "../../navigation/screen.ts"
 import { ExperimentFigure } from "../../stage/experiment/experiment-figure.tsx"
 import type { ExperimentServices } from "../../stage/experiment/experiment-store.ts"
 import { controllerOf, solvingValues } from "../../stage/experiment/staged-controller.ts"
+import { reportFigureNeed } from "../../view-state/pane-needs.ts"
 import { setExperimentShown, useIsExperimentShown, type StagedExperiment } from "../../view-state/staged-experiment.ts"
 import { Button } from "../../widgets/button.tsx"
 import { IconButton } from "../../widgets/icon-button.tsx"
@@ -58,6 +59,19 @@ export function ExperimentBar({ staged }: Props): ReactNode {
   )
 }
 
+/** Asks the other panes for room whenever the figure would scroll. Returns a function that stops. */
+function trackNeed(pane: HTMLElement): () => void {
+  const observer = new ResizeObserver(() => {
+    const [area, shortfall] = [pane.closest("[data-diagram-area]"), pane.scrollHeight - pane.clientHeight]
+    if (area && shortfall > 0) reportFigureNeed(area.clientHeight + shortfall)
+  })
+  for (const each of [pane, ...pane.children]) observer.observe(each)
+  return () => {
+    observer.disconnect()
+    reportFigureNeed(0)
+  }
+}
+
 export function ExperimentStage({ staged }: Props): ReactNode {
   const controller = controllerOf(staged, services)
   useEffect(() => controller.start(), [controller])
@@ -72,8 +86,11 @@ export function ExperimentStage({ staged }: Props): ReactNode {
     const timer = setTimeout(submit, hasSlider ? restMillis : 0)
     return () => clearTimeout(timer)
   }, [solving, staged, controller])
+  const pane = useRef<HTMLDivElement>(null)
+  const title = useStore(controller.store, ({ experiment }) => experiment?.title)
+  useEffect(() => (pane.current && title !== undefined ? trackNeed(pane.current) : undefined), [title])
   return (
-    <div className="relative h-full overflow-y-auto">
+    <div ref={pane} className="relative h-full overflow-y-auto">
       <ExperimentFigure
         controller={controller}
         sandboxUrl={isSandboxed() ? undefined : siteUrl("./")}

@@ -37,6 +37,7 @@ test.each([
   ["keeps four rows", "scenario", { pictureHeight: 900 }, 116],
   ["keeps ten once it is used", "scenario", { pictureHeight: 900, isTerminalUsed: true }, 224],
   ["keeps ten if a step opened it", "lesson", { pictureHeight: 900 }, 224],
+  ["gives a figure what it lacks", "lesson", { pictureHeight: 900, figureHeight: 480, isTerminalUsed: true }, 180],
 ] as const)("%s", (_, arrangement, needs, height) => {
   expect(share(arrangement, ["terminal"], needs).sizes.dock).toBe(height)
 })

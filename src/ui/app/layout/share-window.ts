@@ -45,13 +45,16 @@ function editorPlaceOf({ arrangement }: Panes, { width }: Size): EditorPlace {
 }
 
 /** The terminal has rows to spare only while the picture does not need them. */
-function dockHeightOf(panes: Panes, { height }: Size, { pictureHeight, isTerminalUsed }: PaneNeeds): number {
+function dockHeightOf(panes: Panes, { height }: Size, needs: PaneNeeds): number {
+  const { pictureHeight, figureHeight, isTerminalUsed } = needs
   // Troubleshooting is done in the terminal, and the sandbox gives one row to its timeline.
   const share = panes.arrangement === "scenario" ? 0.4 : panes.arrangement === "sandbox" ? 0.29 : 0.32
   const preferred = clamp(160, height * share, 400)
   const isEmpty = shownTab(panes, "dock") === "terminal" && !isTerminalUsed && !isGuided(panes)
-  const least = terminal.barsHeight + terminal.rowHeight * (isEmpty ? terminal.emptyRows : terminal.rows)
-  const room = height - headerHeight - (isTimelineOpen(panes) ? timelineHeight : 0) - pictureHeight
+  // A figure has a cluster of its own, and takes no commands.
+  const least =
+    terminal.barsHeight + terminal.rowHeight * (isEmpty || figureHeight > 0 ? terminal.emptyRows : terminal.rows)
+  const room = height - headerHeight - (isTimelineOpen(panes) ? timelineHeight : 0) - (figureHeight || pictureHeight)
   return clamp(Math.min(least, preferred), room, preferred)
 }
 

@@ -22,6 +22,8 @@ type Source = (typeof sources)[number]
 /** What the diagram draws, with every default filled in. */
 export interface Display {
   readonly parts: readonly DiagramPart[]
+  /** Further parts, which are drawn for a fault in them and do not change what the diagram is about. */
+  readonly revealed?: readonly DiagramPart[]
   readonly facts: readonly CardFact[]
   readonly messages: MessageLevel
   readonly wording: Wording
@@ -60,6 +62,9 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
     query: field("query") ?? "",
   }
 }
+
+export const isPartDrawn = ({ parts, revealed = [] }: Display, part: DiagramPart): boolean =>
+  parts.includes(part) || revealed.includes(part)
 
 /** Whether a part is one of the few that are drawn, and so what the diagram is about. */
 export const isSubject = ({ parts }: Pick<Display, "parts">, part: DiagramPart): boolean =>

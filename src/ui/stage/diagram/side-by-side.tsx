@@ -2,6 +2,7 @@ import { GitBranch } from "lucide-react"
 import type { ComponentType, ReactNode } from "react"
 import { OtherBranchContext } from "./scene.ts"
 import { useWorld } from "../../cluster/engine/world.ts"
+import { RendersInPlace } from "../../widgets/slot.tsx"
 import { useText } from "../../widgets/text.ts"
 import { timeText } from "../../cluster/engine/time-text.ts"
 import { compareWith, usePair } from "../../cluster/engine/compared-branch.ts"
@@ -72,7 +73,9 @@ function Half({
         {control}
         <span className="ml-auto text-muted">{time}</span>
       </div>
-      <div className="min-h-0 flex-1">{children}</div>
+      <div className="min-h-0 flex-1">
+        <RendersInPlace value>{children}</RendersInPlace>
+      </div>
     </section>
   )
 }

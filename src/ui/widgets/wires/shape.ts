@@ -51,7 +51,7 @@ export const pathOf = (shape: Shape): string =>
     .join("")
 
 /** The point at `progress` (0 to 1) along a cubic curve. */
-export function pointOnCurve([start, startControl, endControl, end]: Piece, progress: number): Point {
+function pointOnCurve([start, startControl, endControl, end]: Piece, progress: number): Point {
   const rest = 1 - progress
   const [a, b, c, d] = [rest ** 3, 3 * rest ** 2 * progress, 3 * rest * progress ** 2, progress ** 3]
   return {

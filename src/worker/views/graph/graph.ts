@@ -24,6 +24,7 @@ import { customResource } from "./kinds/custom-resource.ts"
 import { graphKindOf } from "./kinds/index.ts"
 import { hiddenAddonPermissions } from "./kinds/rbac.ts"
 import { withPodLoads } from "./load.ts"
+import { withMeantWorkloads } from "./meant-workload.ts"
 import { ObjectIndex, pluralOf } from "./object-index.ts"
 import { edgesByRules } from "./service-rules.ts"
 import { imageVersionOf, withVersionIndexes, type ImageVersion } from "./versions.ts"
@@ -124,10 +125,9 @@ export function viewGraph(
   const explained = withoutCauses
     ? declared.objects
     : withMovedTags(runtime ? withPortlessEndpoints(declared, index, runtime) : declared.objects, index, pushed)
+  const grouped = withMeantWorkloads(withoutPods ? declared.objects : explained, index, cluster?.directory)
   const connected = {
-    objects: withoutPods
-      ? declared.objects
-      : withSlots(withBuilds(withVersionIndexes(explained, readyImages)), index, instant),
+    objects: withoutPods ? grouped : withSlots(withBuilds(withVersionIndexes(grouped, readyImages)), index, instant),
     edges: edgesByRules(declared, inContact),
   }
   const pods = visible.filter((key) => pluralOf(key) === "pods").map((key) => index.all.get(key) as Pod)

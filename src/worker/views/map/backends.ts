@@ -1,33 +1,20 @@
 // Which workloads stand behind each Service. A Service is the way into its workload's card, so the answer must not
 // change when Pods go or a selector is mistyped.
-import type { Directory } from "../../../core/api/calls/directory.ts"
-import type { ObjectMeta } from "../../../core/api/meta.ts"
-import { closestMatch } from "../../../core/api/rules/closest-match.ts"
 import { fromMap, matches } from "../../../core/api/selectors.ts"
 import { isServing } from "../../../teaching/diagnosis/facts/pods.ts"
-import type { GraphObject } from "../../protocol/diagram.ts"
+import { isBrokenService, type GraphObject } from "../../protocol/diagram.ts"
 import type { SystemMap } from "../../protocol/map.ts"
 import { serviceKeyOf, type Service, type Workload } from "../calls/workloads.ts"
 
 interface Context {
   readonly workloads: readonly Workload[]
-  readonly directory: Directory
   readonly drawn: ReadonlyMap<string, GraphObject>
   /** The backends of the map before. */
   readonly before: SystemMap["backends"]
 }
 
-/** A Service that lags a moment behind its Pods has only the plain symptom. */
-export const isBrokenService = ({ look, problem }: GraphObject): boolean =>
-  look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints"
-
-export const hasHadWorkload = (
-  directory: Directory,
-  { name, namespace }: Pick<ObjectMeta, "name" | "namespace">,
-): boolean => directory.some((each) => each.type === "workload" && each.name === name && each.namespace === namespace)
-
-function workloadsBehind(service: Service, { workloads, directory, drawn, before }: Context): readonly Workload[] {
-  const { name, namespace } = service.metadata
+function workloadsBehind(service: Service, { workloads, drawn, before }: Context): readonly Workload[] {
+  const { namespace } = service.metadata
   if (service.spec?.type === "ExternalName") return []
   const selector = fromMap(service.spec?.selector ?? {})
   const neighbours = workloads.filter(({ object }) => object.metadata.namespace === namespace)
@@ -43,16 +30,7 @@ function workloadsBehind(service: Service, { workloads, directory, drawn, before
   const isUp = ({ pods }: Workload): boolean => pods.some(isServing)
   const isMistaken = selected.length === 0 || (card && isBrokenService(card) && [...selected, ...former].every(isUp))
   if (former.length === 1 && isMistaken && !selected.some((each) => former.includes(each))) return former
-  if (selected.length > 0) return selected
-  const namesake = neighbours.find(({ object }) => object.metadata.name === name)
-  if (namesake) return [namesake]
-  // The selector is right if its workload was deleted. A workload that has a Service is no candidate either.
-  if (hasHadWorkload(directory, service.metadata)) return []
-  const closest = closestMatch(
-    selector,
-    neighbours.flatMap(({ template, services }) => (services.length > 0 ? [] : template)),
-  )
-  return closest?.isWeak === false ? neighbours.filter(({ template }) => template === closest.object) : []
+  return selected.length > 0 ? selected : neighbours.filter((each) => each.key === card?.workload)
 }
 
 export const backendsOf = (services: readonly Service[], context: Context): SystemMap["backends"] =>

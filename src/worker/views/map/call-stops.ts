@@ -37,8 +37,23 @@ function gatesOf(call: FoundCall, system: System): readonly Gate[] {
 
 const valuesOf = ({ sentences }: Gate): Values => sentences.findLast((each) => typeof each === "object")?.about ?? {}
 
+/** A call that went straight to a Pod has no gates. Its port is not kept, so it is blocked only if every port is. */
+function stopBeforePod({ from, to = "", client }: FoundCall, { workloads, ctx }: System): CallStop | undefined {
+  const pod = workloads.find(({ key }) => key === to)?.pods.find(isServing)
+  if (!client || !pod) return undefined
+  const drops = (ctx.runtime?.listeningPorts(pod, "TCP") ?? []).map((port) =>
+    ctx.runtime?.policyDrop(client, pod, "TCP", port),
+  )
+  const [drop] = drops.every(Boolean) ? drops : []
+  if (!drop) return undefined
+  const policies = drop.policies.join(", ")
+  const about = { caller: baseName(from), callee: baseName(to), policies }
+  return { fault: { key: drop.direction === "ingress" ? to : from, say: "policy", about }, isWaiting: false, policies }
+}
+
 /** Undefined if nothing that is known would stop it. */
 export function stopOf(call: FoundCall, system: System): CallStop | undefined {
+  if (!call.stated && !namedService(call, system)) return stopBeforePod(call, system)
   const gate = gatesOf(call, system).find(({ state }) => state === "stopped" || state === "waiting")
   if (!gate) return undefined
   const isWaiting = gate.state === "waiting"

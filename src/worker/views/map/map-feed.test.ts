@@ -219,7 +219,7 @@ describe("a healthy system @slow", () => {
     ])
   })
 
-  test("has no failure in a call that goes straight to a Pod", () => {
+  test("has no failure in a call that goes straight to a Pod, until a policy blocks it", () => {
     const address = "$(kubectl get pods -l app=films -o jsonpath='{.items[0].status.podIP}')"
     const watcher = after([
       `kubectl create deployment probe --image=busybox:1.37 -- sh -c "while true; do wget -qO- \\$0:8080; sleep 1; done" ${address}`,
@@ -229,6 +229,9 @@ describe("a healthy system @slow", () => {
       expect.objectContaining({ to: "deployments/default/films" }),
     ])
     expect([calls.filter(({ failure }) => failure), faults]).toEqual([[], []])
+
+    perform(watcher.cluster, [policy("probe", { policyTypes: ["Egress"] })])
+    expect(failuresOf(watcher.after(3).system)).toEqual(["probe > films blocked"])
   })
 
   test("forgets the call of a single Pod that has ended", () => {

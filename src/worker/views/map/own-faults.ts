@@ -2,11 +2,11 @@
 import { baseName } from "../../../core/base/base-name.ts"
 import { fieldOf } from "../../../teaching/diagnosis/evidence.ts"
 import { dnsService } from "../../../teaching/diagnosis/facts/pods.ts"
-import type { GraphObject } from "../../protocol/diagram.ts"
+import { isBrokenService, type GraphObject } from "../../protocol/diagram.ts"
 import type { CardFault } from "../../protocol/map.ts"
 import { proxiesIn } from "../../protocol/proxies.ts"
 import { serviceKeyOf } from "../calls/workloads.ts"
-import { hasHadWorkload, isBrokenService } from "./backends.ts"
+import { hasHadWorkload } from "../graph/meant-workload.ts"
 import type { System } from "./system.ts"
 
 const isFailing = ({ look, problem }: GraphObject): boolean =>

@@ -26,12 +26,7 @@ export function systemOf(index: ObjectIndex, graph: ObjectGraph, ctx: DiagnosisC
   const services: readonly Service[] = objectsOf(index, "services").filter(({ metadata }) =>
     drawn.has(`services/${metadata.namespace}/${metadata.name}`),
   )
-  const backends = backendsOf(services, {
-    workloads,
-    drawn,
-    directory: ctx.directory ?? [],
-    before: before?.backends ?? {},
-  })
+  const backends = backendsOf(services, { workloads, drawn, before: before?.backends ?? {} })
   const cardOf = (key: string): string => cardOfStop(workloadKeyOf(index, key), backends)
   return { index, ctx, graph, drawn, workloads, services, backends, cardOf }
 }

@@ -185,11 +185,11 @@ function LineView({ line, isCentred }: { readonly line: Line; readonly isCentred
   )
 }
 
-const cornerButton =
-  "absolute top-px flex h-6 max-h-[calc(100%-2px)] w-6 cursor-pointer items-center justify-center rounded-card text-muted hover:bg-hover hover:text-text"
-const onHover = "bg-raised opacity-0 group-hover/card:opacity-100"
-/** A pill has no corner to spare, so its button stands on the border. */
-const onRoundCorner = "translate-x-1.5 -translate-y-1.5 rounded-full! border border-line-strong"
+const shortcut = "absolute flex w-6 cursor-pointer items-center justify-center text-muted hover:text-text"
+/** A heading has room for its buttons. */
+const inHeading = `${shortcut} top-px h-6 max-h-[calc(100%-2px)] rounded-card hover:bg-hover`
+/** A card has none, so its buttons are tabs on its upper border. They take clicks in a larger area. */
+const onBorder = `${shortcut} -top-1.5 h-[11px] rounded-full border border-line-strong bg-raised opacity-0 group-hover/card:opacity-100 before:absolute before:-inset-x-px before:-top-1 before:-bottom-2.5`
 
 /** A shortcut for the pointer. The card's menu has the same. */
 function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean }): ReactNode {
@@ -201,13 +201,13 @@ function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean 
       data-testid={`toggle-${id}`}
       data-no-export
       title={t(isOpen ? "views>card>close" : "views>card>open")}
-      className={`${cornerButton} right-6 ${isOpen ? "" : `${onHover} [@media(hover:none)]:hidden`}`}
+      className={isOpen ? `${inHeading} right-6` : `${onBorder} right-8 [@media(hover:none)]:hidden`}
       onClick={(event) => {
         event.stopPropagation()
         setCardOpen(id, !isOpen)
       }}
     >
-      <Icon size={13} />
+      <Icon size={isOpen ? 13 : 9} />
     </span>
   )
 }
@@ -221,13 +221,13 @@ function MenuButton({ id, frame }: Pick<Box, "id" | "frame">): ReactNode {
       data-testid={`menu-${id}`}
       data-no-export
       title={t("diagram>menuOf", { name: id.slice(id.lastIndexOf("/") + 1) })}
-      className={`${cornerButton} right-px ${frame === "none" ? "" : onHover} ${frame === "pill" ? onRoundCorner : ""}`}
+      className={frame === "none" ? `${inHeading} right-px` : `${onBorder} right-1.5`}
       onClick={(event) => {
         event.stopPropagation()
         openMenu(id, event.clientX, event.clientY)
       }}
     >
-      <Ellipsis size={16} />
+      <Ellipsis size={16} className="shrink-0" />
     </span>
   )
 }

@@ -21,7 +21,7 @@ export function objectFrame({ object, colour, description }: Appearance): Omit<C
     frame: "card",
     marks: present<Mark>(
       colour && "identity",
-      problem || missing ? "problem" : revision?.stage === "new" && "tint",
+      problem || missing ? "problem" : revision?.stage === "new" && look !== "failed" && "tint",
       (missing || look === "terminating" || revision?.stage === "retired") && "dashed",
       seen?.stale && "stale",
     ),
@@ -165,13 +165,15 @@ export interface ObjectCardOptions {
   readonly showsNamespace?: boolean
   /** Set where the card may be too narrow for the name of its kind. */
   readonly width?: number
+  /** Where the card can grow sideways, a fault takes the place of its state, and so needs no further line. */
+  readonly canWiden?: boolean
 }
 
 /** The card of any object but a Pod. */
 export function objectCard(sheet: Sheet, appearance: Appearance, options: ObjectCardOptions = {}): Card {
   const { t, density, display } = sheet
   const { object } = appearance
-  const { isBrief = false, showsKind = true, showsNamespace = true, width = Infinity } = options
+  const { isBrief = false, showsKind = true, showsNamespace = true, width = Infinity, canWiden = false } = options
   const isKindTooWide = textWidth(object.kind, density.body) + 2 * density.padX > width
   const kind = (isKindTooWide && abbreviations.get(object.kind)) || object.kind
   // A route's details are its rules, so they are the last to go.
@@ -188,6 +190,8 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
   const counts = spellsCounts ? countsText(t, object) : ""
   const state = repeatsProblem || counts ? "" : isMinimal ? (object.count ?? "") : factText(t, object.status)
   const version = object.role === "workload" && (appearance.hasOtherVersions || counts) && versionBadge(appearance)
+  const problem = problemRow(sheet, factText(t, object.problem))
+  const isFaultBesideName = canWiden && problem.length > 0 && object.look === "failed"
   return {
     ...objectFrame(appearance),
     description: sentences(appearance.description, factSentences(sheet, object), readingSentences(t, object.readings)),
@@ -198,7 +202,7 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
           object.isExposed && !showsDetail && icon("internet", 14),
         ),
         phrase(version),
-        atEnd(stateOf(sheet, appearance, state)),
+        ...(isFaultBesideName ? problem : [atEnd(stateOf(sheet, appearance, state))]),
       ),
       detailRow(sheet, counts, "label"),
       factRow(sheet, object),
@@ -214,7 +218,7 @@ export function objectCard(sheet: Sheet, appearance: Appearance, options: Object
           )
         : [],
       ...driftRows(sheet, object),
-      problemRow(sheet, factText(t, object.problem)),
+      isFaultBesideName ? [] : problem,
     ],
   }
 }

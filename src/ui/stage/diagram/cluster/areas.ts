@@ -17,6 +17,7 @@ import type { Flow } from "./flow.ts"
 import { foldPods } from "./folded-pods.ts"
 
 const areaWidthMin = 170
+const serviceAreaWidth = 200
 const podWidthMin = 200
 const podWidthMax = 400
 /** Left of the Pods, where wires descend. */
@@ -79,13 +80,20 @@ export function regionsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, area: O
   )
   const { gap } = sheet.density
   const columns = columnsOf(groups.length, Math.floor((area.width + gap) / (areaWidthMin + gap)))
-  const width = Math.floor((area.width + gap) / columns - gap)
+  const even = Math.floor((area.width + gap) / columns - gap)
+  // In a single row, an area that has only a Service leaves its spare width to the others.
+  const isSmall = ([, own]: Group): boolean => !isByNamespace && own.every(({ object }) => object.role === "service")
+  const smallCount = groups.length === columns && !groups.every(isSmall) ? groups.filter(isSmall).length : 0
+  const spare = smallCount * Math.max(0, even - serviceAreaWidth)
+  const widths = groups.map((group) =>
+    smallCount > 0 && isSmall(group) ? even - spare / smallCount : even + Math.floor(spare / (columns - smallCount)),
+  )
   return groups.map(([name, own], i) => ({
     id: `${isByNamespace ? "namespace" : "area"}:${name}`,
     namespace: isByNamespace ? name : undefined,
     members: own,
-    x: area.x + (i % columns) * (width + gap),
-    width,
+    x: widths.slice(i - (i % columns), i).reduce((x, width) => x + width + gap, area.x),
+    width: widths[i] ?? even,
     row: Math.floor(i / columns),
   }))
 }

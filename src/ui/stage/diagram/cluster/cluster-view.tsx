@@ -39,7 +39,7 @@ function Cards(): ReactNode {
       {(geometry, layout) => (
         <>
           <JourneyLayer layout={layout} />
-          <MessageLayer geometry={geometry} />
+          <MessageLayer geometry={geometry} layout={layout} />
           <MapFold facts={facts} fits={layout.fits} />
         </>
       )}

@@ -34,13 +34,14 @@ function sharedCard(sheet: Sheet, id: string, pods: readonly [Appearance, ...App
   })
   const name = baseName(workload)
   const frame = objectFrame({ ...first, object: { ...first.object, name, problem: undefined } })
-  const haveFailed = pods.every(({ object }) => object.look === "failed")
+  const looks = pods.map(({ object }) => object.look)
+  const hasFailure = looks.includes("failed")
   const { revision } = first.object
   // A rollout that keeps the image has only revision numbers to tell its Pods apart.
   const isRolling = !first.hasOtherVersions && revision !== undefined && revision.stage !== "current"
   return {
     ...frame,
-    marks: haveFailed ? ["identity", "problem"] : frame.marks,
+    marks: hasFailure && !looks.includes("ready") ? ["identity", "problem"] : frame.marks,
     id,
     selects: workload,
     description: sentences(...pods.map(({ description }) => description)),

@@ -49,7 +49,7 @@ export function foldedDisplay(facts: ClusterFacts, whole: Display, step: number)
 export function canGiveWayToMap(facts: ClusterFacts, display: Display): boolean {
   const isAboutPods = display.facts.length > 0 || facts.named.some((key) => /^(pods|replicasets)\b/.test(key))
   return (
-    withRole(facts, "workload").length > 1 &&
+    withRole(facts, "workload").length + withRole(facts, "route").length > 1 &&
     !isAboutPods &&
     !isAboutMachines(facts, display) &&
     !partsInsideWorkloads.some((part) => isSubject(display, part))

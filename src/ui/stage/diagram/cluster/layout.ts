@@ -1,4 +1,5 @@
 import { callLinks } from "../call-links.ts"
+import { withFaultyParts } from "../faulty-parts.ts"
 import { densities, foldingScales, level } from "../layout/density.ts"
 import type { Drawing, Subject } from "../layout/layout.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -61,7 +62,7 @@ export function clusterSubject(facts: ClusterFacts): Subject {
     comfortableWidth: (pane) => (overview ? Infinity : comfortableWidthOf(facts, pane)),
     key: overview ? "overview" : `cards ${facts.openNode?.name}`,
     scales: foldingScales,
-    displayAt: (step, display) => foldedDisplay(facts, display, step),
+    displayAt: (step, display) => foldedDisplay(facts, withFaultyParts(display, graph), step),
     keptInView: facts.openNode ? [`${facts.openNode.name}:disk`, facts.openNode.name] : [],
     firstLevel: (pane) => (overview ? level.tight : firstLevelOf(facts, pane)),
     load: cards + 2 * problems + unready + taints + Number(facts.etcd?.state !== "healthy"),

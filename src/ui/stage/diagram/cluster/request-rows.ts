@@ -47,7 +47,10 @@ function rowsOf(sheet: Sheet, facts: ClusterFacts, flow: Flow, width: number): r
   const routeCards = (role: "gateway" | "route"): readonly Card[] =>
     sheet.shows("routes")
       ? summarise(facts, withRole(facts, role)).shown.map((each) =>
-          objectCard(sheet, each, { isBrief: role === "gateway" && sheet.density.level >= level.dense }),
+          objectCard(sheet, each, {
+            isBrief: role === "gateway" && sheet.density.level >= level.dense,
+            canWiden: true,
+          }),
         )
       : []
   return [
@@ -114,11 +117,15 @@ function arrange(
   const arranged = rows.toReversed().map((cards) => {
     const perLine = Math.min(cards.length, Math.max(1, Math.min(3, Math.floor(area.width / 190))))
     const widthMax = Math.floor((area.width + cardGap) / perLine - cardGap)
+    const hasSpareWidth = cards.reduce((sum, card) => sum + sheet.naturalWidth(card) + 2 * cardGap, 0) <= area.width
     const items = cards.map((card, index) => {
       const natural = sheet.holdLoosely(`${card.id} width`, sheet.naturalWidth(card), 6)
       // A name is not wrapped to make room for a neighbour.
-      const title = sheet.naturalWidth({ ...card, rows: card.rows.slice(0, 1) })
-      const limit = Math.min(area.width, Math.max(title, Math.min(cardWidthMax, widthMax)))
+      const isFaulty = card.marks?.includes("problem") === true
+      const title = sheet.naturalWidth({ ...card, rows: [card.rows[0]?.slice(0, isFaulty ? 1 : undefined) ?? []] })
+      const usual = Math.min(area.width, Math.max(title, Math.min(cardWidthMax, widthMax)))
+      // A fault takes the spare width of its row before it takes height from the rows below.
+      const limit = isFaulty && hasSpareWidth ? natural : usual
       const below = between.flatMap(({ from, to }) => (from === card.id ? (centres.get(to) ?? []) : []))
       const isLowest = cards === rows.at(-1) && cards.every(({ frame }) => frame !== "pill")
       const evenly = isLowest ? area.x + (area.width * (index + 0.5)) / cards.length : middle

@@ -45,7 +45,7 @@ export function serviceCards(sheet: Sheet, facts: ClusterFacts, flow: Flow, widt
   const cards = shown.map((service) => {
     const lacksQuorum = isBuiltIn(service) && facts.etcd?.state === "noQuorum"
     const object = lacksQuorum ? { ...service.object, look: "notReady" as const } : service.object
-    return objectCard(sheet, besideBalancer({ ...service, object }, flow), { isBrief, showsKind })
+    return objectCard(sheet, besideBalancer({ ...service, object }, flow), { isBrief, showsKind, canWiden: true })
   })
   return present(
     !showsKind && label(sheet, "services-label", t("views>display>part>services")),

@@ -36,7 +36,7 @@ function ControlPlane({ facts, etcd }: { readonly facts: Facts; readonly etcd: E
   const seesGates = useCan("seeGates")
   const drawing = (heightHint?: number): ReactNode => (
     <Canvas subject={subject} heightHint={heightHint}>
-      {(geometry) => <MessageLayer geometry={geometry} />}
+      {(geometry, layout) => <MessageLayer geometry={geometry} layout={layout} />}
     </Canvas>
   )
   // As the diagram's subject, it stands beside every view instead.

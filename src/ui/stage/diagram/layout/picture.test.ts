@@ -54,6 +54,7 @@ const anyDirection = fc.constantFrom<Direction>(
   {},
   { show: ["users", "routes", "services", "nodes", "workloads"] },
   { show: ["users", "routes", "services", "pods"], facts: ["ips"] },
+  { show: ["users", "nodes", "workloads"] },
 )
 
 /** The faults of a cluster that no card or frame of its Cluster view shows. */
@@ -89,6 +90,33 @@ test("a generated cluster has no line through a card, and folds away no fault, n
     }),
     { numRuns: caseCount(1_000, 40) },
   )
+})
+
+describe("a wrong selector", () => {
+  const pane = panes["laptop above the terminal"]
+  const shapeWith = (fault?: "selector" | "crash"): ClusterShape => ({
+    nodeCount: 3,
+    tiers: [{ name: "web", pods: [0, 1, 2], fault }],
+    hasRoute: false,
+    hasDeadNode: false,
+  })
+
+  test("shows its Service in a lesson that leaves Services out, which a fault of the Pods does not", async () => {
+    const faults = [undefined, "crash", "selector"] as const
+    const results = await Promise.all(
+      faults.map((fault) => check(shapeWith(fault), { show: ["users", "nodes"] }, pane)),
+    )
+    expect(results.map(({ layout }) => layout.rects.has("services/default/web"))).toEqual([false, false, true])
+  })
+
+  test("makes its card wider, and not higher", async () => {
+    const [before, after] = await Promise.all(
+      [shapeWith(), shapeWith("selector")].map(async (shape) => (await check(shape, {}, pane)).layout),
+    )
+    const card = after!.boxes.find(({ id }) => id === "services/default/web")!
+    expect(boxText(card)).toContain("Service web <warning> Selector app=webx matches no Pods")
+    expect(card.lines.length).toBeLessThanOrEqual(before!.boxes.find(({ id }) => id === card.id)!.lines.length)
+  })
 })
 
 describe("a picture that does not fit", () => {

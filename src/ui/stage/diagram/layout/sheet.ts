@@ -1,6 +1,6 @@
 import type { Text } from "../../../../messages/format.ts"
 import { diagramParts, type DiagramPart } from "../../../../world/scenarios/direction.ts"
-import { isSubject, type Display } from "../direction.ts"
+import { isPartDrawn, isSubject, type Display } from "../direction.ts"
 import type { Rect, Size } from "../../../widgets/rect.ts"
 import type { Card } from "./content.ts"
 import type { Density } from "./density.ts"
@@ -84,7 +84,7 @@ export class Sheet {
   }
 
   shows(part: DiagramPart): boolean {
-    return this.display.parts.includes(part)
+    return isPartDrawn(this.display, part)
   }
 
   /** Whether a lesson or the user has picked this part, rather than showing everything. */

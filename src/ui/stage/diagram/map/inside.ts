@@ -17,13 +17,13 @@ export interface Inside {
   readonly omitted: number
 }
 
-/** So many Pods stand for the rest. */
-const podsMax = { whole: 12, folded: 3 }
+/** So many Pods stand for the rest, as room runs out. */
+export const sampleSizes = [12, 6, 3, 1] as const
 /** Healthy Pods keep the other places, or a partial outage would look like a total one. */
 const problemsShare = 1 / 3
 
 function sampleOf(pods: readonly GraphObject[], size: number): readonly GraphObject[] {
-  const problemsFirst = Math.round(size * problemsShare)
+  const problemsFirst = Math.ceil(size * problemsShare)
   const broken = pods.filter(({ problem }) => problem)
   const ranked = [
     ...broken.slice(0, problemsFirst),
@@ -49,7 +49,12 @@ function graphOf({ graph, appearances }: MapFacts, objects: readonly GraphObject
   return { nodes: objects.map(({ key }) => ({ id: key })), links, keepsOrder: true }
 }
 
-export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[], isFolded = false): Inside {
+export function insideOf(
+  facts: MapFacts,
+  unit: Unit,
+  chains: readonly Chain[],
+  podsMax: number = sampleSizes[0],
+): Inside {
   const shown = (objects: readonly GraphObject[]): readonly GraphObject[] =>
     objects.filter((each) => isShown(facts, each))
   const revisions = shown(unit.revisions).filter(
@@ -61,9 +66,7 @@ export function insideOf(facts: MapFacts, unit: Unit, chains: readonly Chain[], 
   )
   const ownerRank = ({ key }: GraphObject): number =>
     unit.revisions.findIndex((owner) => owner.key === ownerOf.get(key))
-  const pods = sampleOf(unit.pods, podsMax[isFolded ? "folded" : "whole"]).toSorted(
-    (a, b) => ownerRank(a) - ownerRank(b),
-  )
+  const pods = sampleOf(unit.pods, podsMax).toSorted((a, b) => ownerRank(a) - ownerRank(b))
   // A claim stands beside the Pods that use it. So does an account in a lesson on those, and all that a lone Pod uses.
   const isOfPods = ({ ties, objects }: Chain): boolean =>
     unit.object.role === "pod" ||

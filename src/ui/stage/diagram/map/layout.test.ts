@@ -109,6 +109,17 @@ describe("a generated system @medium", () => {
   })
 })
 
+test.each([
+  { replicas: 8, pane: { width: 930, height: 340 }, drawn: 8 },
+  { replicas: 30, pane: { width: 930, height: 240 }, drawn: 6 },
+  { replicas: 8, pane: { width: 390, height: 230 }, drawn: 1 },
+])("a card with $replicas Pods that is opened by hand is no higher than its pane", ({ replicas, pane, drawn }) => {
+  const workloads = ["web", "api", "db"].map((name, i) => ({ name, namespace: "default", replicas, isOpen: i === 1 }))
+  const { boxes, rects } = layoutOf(mapFactsOf({ workloads, calls: [] }), pane)
+  expect(rects.get("deployments/default/api")?.height).toBeLessThan(pane.height)
+  expect(boxes.filter(({ id }) => id.startsWith("pods/"))).toHaveLength(drawn)
+})
+
 const systems = sharedFolder("manifests/systems")
 /** 930×440, less the map's bar. */
 const laptop = { width: 930, height: 407 }

@@ -21,7 +21,7 @@ const enlargements = [2.2, 2, 1.8, 1.65, 1.5, 1.35, 1.2, 1.1]
 const scales: readonly Scale[] = [
   ...enlargements.map((zoom) => ({ level: level.snug, zoom })),
   ...[level.snug, level.tight, level.dense, level.packed].map((each) => ({ level: each, zoom: 1 })),
-  ...[fold.extras, fold.pods].map((each) => ({ level: level.packed, zoom: 1, fold: each })),
+  ...[fold.extras, fold.pods, fold.controllers].map((each) => ({ level: level.packed, zoom: 1, fold: each })),
 ]
 
 export function mapSubject(model: MapModel): Subject {

@@ -1,4 +1,5 @@
 import { isSubject } from "../direction.ts"
+import { withFaultyParts } from "../faulty-parts.ts"
 import type { Graph } from "../layered/graph.ts"
 import { arrowsOf, collectorsOf } from "./arrows.ts"
 import { entranceNodes, type EntranceNode } from "./entrances.ts"
@@ -38,7 +39,8 @@ function commonPrefix(units: readonly Unit[]): string {
   return [...prefixes].toSorted((a, b) => b.length - a.length).find(isShared) ?? ""
 }
 
-export function modelOf(facts: MapFacts): MapModel {
+export function modelOf(directed: MapFacts): MapModel {
+  const facts = { ...directed, display: withFaultyParts(directed.display, directed.graph) }
   const map = nodesOf(facts)
   const entrances = entranceNodes(facts, map)
   const stores = new Set(facts.system.workloads.flatMap(({ key, isStore }) => (isStore ? key : [])))

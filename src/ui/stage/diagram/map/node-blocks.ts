@@ -9,13 +9,13 @@ import { terminatingPhrase } from "../cards/object-card.ts"
 import type { Effort } from "../layered/arrangements.ts"
 import { fittedBlock, type Block } from "../layout/block.ts"
 import { phrase, present, row, text, type Card, type IconName } from "../layout/content.ts"
-import { fold } from "../layout/density.ts"
+import { fold, level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText, sentences } from "../scene.ts"
 import { briefBlock, leadOf, faultWords, usualWords, type Brief } from "./closed-card.ts"
 import { deliveryCard, isDelivery } from "./delivery-card.ts"
 import type { MapFacts } from "./facts.ts"
-import { insideOf } from "./inside.ts"
+import { insideOf, sampleSizes } from "./inside.ts"
 import { withoutPrefix, type MapModel } from "./model.ts"
 import { namespaceId, type MapNode } from "./nodes.ts"
 import { objectBlock, openBlock, type Widths } from "./open-card.ts"
@@ -96,6 +96,18 @@ function briefOfObject(
 /** A closed card says the same at every size, and a layout tries many. */
 const knownBriefs = derived<MapModel, Map<string, Brief>>(() => new Map())
 
+/** An open card shows fewer Pods as the map folds. Rather than be higher than the pane, it grows wider, and then shows fewer. */
+function fittingCard(sheet: Sheet, width: number, blockWith: (podsMax: number, width: number) => Block): Block {
+  const { density, pane } = sheet
+  const first = sheet.fold >= fold.controllers ? 1 : sheet.fold >= fold.pods ? 3 : sampleSizes[0]
+  const room = { width: pane.width - 2 * density.margin, height: pane.height - 2 * density.margin }
+  const sizes = density.level === level.packed ? sampleSizes.filter((size) => size <= first) : []
+  return sizes.reduce(
+    (block, size) => (block.height <= room.height ? block : blockWith(size, room.width)),
+    blockWith(first, width),
+  )
+}
+
 export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Widths, effort: Effort): Block {
   const { facts } = model
   const { id } = node
@@ -108,9 +120,14 @@ export function blockOf(sheet: Sheet, model: MapModel, node: MapNode, widths: Wi
       return brief(content)
     }
     case "open": {
-      const isFolded = sheet.fold >= fold.pods
-      const inside = (!isFolded && model.insides.get(id)) || insideOf(facts, node.unit, node.chains, isFolded)
-      return openBlock(sheet, facts, inside, { widths, effort, fault, spoken: spokenOf(id, facts.system) })
+      const options = { effort, fault, spoken: spokenOf(id, facts.system) }
+      const blockWith = (podsMax: number, open: number): Block => {
+        const whole = podsMax >= Math.min(node.unit.pods.length, sampleSizes[0]) && model.insides.get(id)
+        const inside = whole || insideOf(facts, node.unit, node.chains, podsMax)
+        return openBlock(sheet, facts, inside, { ...options, widths: { ...widths, open } })
+      }
+      // The Pod that is open must stay.
+      return facts.openPod ? blockWith(sampleSizes[0], widths.open) : fittingCard(sheet, widths.open, blockWith)
     }
     case "missing": {
       const { name } = node

@@ -28,6 +28,8 @@ export interface Widths {
 
 /** A narrower Service, or a longer selector, would spread over many lines. */
 const selectorLimits = { widthMin: 140, lengthMax: 30 }
+/** In a narrower card, the sentence of a fault would be cut short. */
+const problemWidthMin = 176
 const openPodWidths = { min: 340, max: 640 }
 /** A Pod's card has more on one line than the others. */
 const podWidthShare = 1.2
@@ -59,12 +61,8 @@ function withFittingDetail({ display }: Sheet, appearance: Appearance, width: nu
   return { ...appearance, object: { ...object, detail: String(ports) } }
 }
 
-export function objectBlock(
-  sheet: Sheet,
-  appearance: Appearance,
-  { card: width }: Widths,
-  showsNamespace: boolean,
-): Block {
+export function objectBlock(sheet: Sheet, appearance: Appearance, widths: Widths, showsNamespace: boolean): Block {
+  const width = Math.max(widths.card, appearance.object.problem ? problemWidthMin : 0)
   const isBrief = sheet.density.level === level.packed && appearance.object.role === "revision"
   const card = objectCard(sheet, withFittingDetail(sheet, appearance, width), { isBrief, showsNamespace, width })
   return fittedBlock(sheet, card, width)
@@ -147,7 +145,7 @@ export function openBlock(sheet: Sheet, facts: MapFacts, inside: Inside, options
   const heading = headingOf(sheet, appearance, spoken)
   const headingWidth = Math.min(room, sheet.naturalWidth(heading), 1.5 * widths.card)
   // The frame keeps its size while one Pod replaces another, so that the cards around it stay.
-  const name = `${key} in ${widths.card} ${effort}`
+  const name = `${key} without ${inside.omitted} in ${widths.card} ${widths.open} ${effort}`
   const width = sheet.holdLoosely(`${name} width`, Math.max(body.width, headingWidth))
   const top = density.padY + sheet.holdLoosely(`${name} heading`, sheet.heightOf(heading, width)) + 4
   const marks = present<Mark>(fault && (fault.role === "cause" ? "alert" : "affected"))

@@ -3,7 +3,7 @@ import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { cardOfStop } from "../../../../worker/protocol/map.ts"
 import { partOf } from "../cards/parts.ts"
-import { isSubject } from "../direction.ts"
+import { isPartDrawn, isSubject } from "../direction.ts"
 import { isNamed } from "../named.ts"
 import type { MapFacts } from "./facts.ts"
 
@@ -20,8 +20,10 @@ export interface Unit {
 const openMax = { usually: 2, asSubject: 6 }
 
 /** Whether the display has an object's part, or asks for that very object. */
-export const isShown = ({ display: { parts, include } }: MapFacts, object: GraphObject): boolean =>
-  include.includes(object.key) || parts.some((part) => part === (partOf(object) ?? part))
+export function isShown({ display }: MapFacts, object: GraphObject): boolean {
+  const part = partOf(object)
+  return display.include.includes(object.key) || part === undefined || isPartDrawn(display, part)
+}
 
 /** By namespace and name, so that the order in which they were created does not shape the map. */
 export function unitsOf({ graph: { objects }, system }: MapFacts): readonly Unit[] {

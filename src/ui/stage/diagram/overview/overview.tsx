@@ -37,7 +37,7 @@ export function Overview(): ReactNode {
         <>
           <PodLayer geometry={geometry} layout={layout} />
           <JourneyLayer layout={layout} />
-          <MessageLayer geometry={geometry} />
+          <MessageLayer geometry={geometry} layout={layout} />
           <PodTip layout={layout} />
         </>
       )}

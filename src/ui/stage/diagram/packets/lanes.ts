@@ -1,94 +1,86 @@
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
 import { endOf } from "../../../cluster/engine/traffic.ts"
-import { pointOnCurve } from "../../../widgets/wires/shape.ts"
+import { distancesAlong, pointsAlong, type Shape } from "../../../widgets/wires/shape.ts"
 import { boundsOf, centre, inside, type Point, type Rect } from "../../../widgets/rect.ts"
+import { floorId } from "../cluster/request-links.ts"
+import type { Layout } from "../layout/layout.ts"
+import { routeOf } from "../layout/wiring.ts"
 
-/** The path of messages between two cards: a cubic curve. */
-export interface Lane {
-  readonly start: Point
-  readonly startControl: Point
-  readonly endControl: Point
-  readonly end: Point
-}
+/** The way of messages from one card to another. */
+export type Lane = readonly Point[]
 
-/** The two directions of a lane are twice this far apart. */
-const sideOffset = 4
+type Scene = Pick<Layout, "rects" | "wires" | "routing">
+
 /** How far a lane between two components of one row hangs below them. */
-const sagMin = 16
-const sagMax = 30
+const sag = 13
+/** With more machines than this, nobody could follow their lanes, so they share one from the line below them. */
+const machinesMax = 12
 
-/** The lanes between the cards of a layout, each computed once. */
+/** The lanes between the cards of a layout, each found once. Both directions have the same. */
 export class Lanes {
-  readonly #rects: ReadonlyMap<string, Rect>
+  readonly #scene: Scene
+  readonly #joined: ReadonlySet<string>
   readonly #known = new Map<string, Lane | undefined>()
 
-  constructor(rects: ReadonlyMap<string, Rect>) {
-    this.#rects = rects
+  constructor(scene: Scene, workers: readonly string[] = []) {
+    this.#scene = scene
+    this.#joined = new Set(workers.length > machinesMax && scene.rects.has(floorId) ? workers : [])
   }
 
   /** Undefined if an end is not drawn, or lies inside the other. */
-  between(from: string, to: string): Lane | undefined {
+  between(sender: string, receiver: string): Lane | undefined {
+    const [from, to] = [this.#cardOf(sender), this.#cardOf(receiver)]
     const key = `${from} ${to}`
-    if (!this.#known.has(key)) this.#known.set(key, this.#find(from, to))
+    if (!this.#known.has(key))
+      this.#known.set(key, from > to ? this.between(to, from)?.toReversed() : this.#find(from, to))
     return this.#known.get(key)
   }
 
   #find(from: string, to: string): Lane | undefined {
-    const [start, end] = [this.#rectOf(from), this.#rectOf(to)]
-    if (!start || !end || inside(start, centre(end)) || inside(end, centre(start))) return undefined
+    const { rects, wires } = this.#scene
+    const [start, end] = [rects.get(from), rects.get(to)]
+    // The users' requests travel along the wires, as dots.
+    if (!start || !end || to === "users" || from === "users") return undefined
+    if (from === to || inside(start, centre(end)) || inside(end, centre(start))) return undefined
+    const wire = wires.find((each) => !each.isOnDemand && [each.from, each.to].toSorted().join() === `${from},${to}`)
+    if (wire) return wire.from === from ? pointsAlong(wire) : pointsAlong(wire).toReversed()
     const isInOneRow = start.y < end.y + end.height && end.y < start.y + start.height
-    return isInOneRow ? sagging(start, end) : vertical(start, end)
+    const way = isInOneRow ? { lane: sagging(start, end) } : ({ heading: end.y > start.y ? "down" : "up" } as const)
+    return pointsAlong(routeOf({ from, to, state: "active", ...way }, this.#scene))
   }
 
   /** A process that has no card is drawn at its machine. */
-  #rectOf(end: string): Rect | undefined {
-    return this.#rects.get(end) ?? this.#rects.get(end.split("/")[0] ?? "")
+  #cardOf(end: string): string {
+    const [machine = end] = end.split("/")
+    if (this.#joined.has(machine)) return floorId
+    return this.#scene.rects.has(end) ? end : machine
   }
 }
 
-/** An arc below two cards of one row. */
-function sagging(start: Rect, end: Rect): Lane {
-  const sign = end.x >= start.x ? 1 : -1
-  const from = { x: centre(start).x + sign * (18 + sideOffset), y: start.y + start.height }
-  const to = { x: centre(end).x - sign * (18 - sideOffset), y: end.y + end.height }
-  const depth = Math.min(sagMax, sagMin + Math.abs(to.x - from.x) / 40) + (sign > 0 ? 0 : 6)
-  return {
-    start: from,
-    startControl: { x: from.x, y: from.y + depth },
-    endControl: { x: to.x, y: to.y + depth },
-    end: to,
-  }
-}
-
-/** A curve between the facing edges of two cards in different rows. */
-function vertical(start: Rect, end: Rect): Lane {
-  const isDownwards = end.y >= start.y
-  const shift = isDownwards ? sideOffset : -sideOffset
-  const from = { x: centre(start).x + shift, y: isDownwards ? start.y + start.height : start.y }
-  const to = { x: centre(end).x + shift, y: isDownwards ? end.y : end.y + end.height }
-  const bend = Math.max(24, Math.abs(to.y - from.y) / 2) * (isDownwards ? 1 : -1)
-  return {
-    start: from,
-    startControl: { x: from.x, y: from.y + bend },
-    endControl: { x: to.x, y: to.y - bend },
-    end: to,
-  }
+/** Neighbours have no room for a message between them, so their lane runs below their row. */
+function sagging(start: Rect, end: Rect): Shape {
+  const y = Math.max(start.y + start.height, end.y + end.height) + sag
+  const [from, to] = [start, end].map((rect) => ({ x: Math.round(centre(rect).x), y: rect.y + rect.height }))
+  return { points: from && to ? [from, { ...from, y }, { ...to, y }, to] : [] }
 }
 
 /** The point at `progress` (0 to 1) along a lane. */
-export const pointOn = ({ start, startControl, endControl, end }: Lane, progress: number): Point =>
-  pointOnCurve([start, startControl, endControl, end], progress)
+export function pointOn(lane: Lane, progress: number): Point {
+  const distances = distancesAlong(lane)
+  const distance = progress * (distances.at(-1) ?? 0)
+  const next = distances.findIndex((each) => each > distance)
+  const [from, to] = [lane[next - 1], lane[next]]
+  if (!from || !to) return lane.at(-1) ?? { x: 0, y: 0 }
+  const share = (distance - (distances[next - 1] ?? 0)) / Math.hypot(to.x - from.x, to.y - from.y)
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }
+}
 
 /** How far a trace's line, tip or cross can reach beyond its lane. */
 const reach = 8
 
-/** An area that holds the traces on these lanes. A curve stays within its control points. */
+/** An area that holds the traces on these lanes. */
 export const areaOf = (lanes: readonly Lane[]): Rect | undefined =>
-  boundsOf(
-    lanes
-      .flatMap(({ start, startControl, endControl, end }) => [start, startControl, endControl, end])
-      .map(({ x, y }) => ({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach })),
-  )
+  boundsOf(lanes.flat().map(({ x, y }) => ({ x: x - reach, y: y - reach, width: 2 * reach, height: 2 * reach })))
 
 /** How far a message has come at a simulated time; undefined unless it is in flight. A lost one stops half-way. */
 export function progressOf(

@@ -1,4 +1,4 @@
-import { use, useEffect, useRef, type ReactNode } from "react"
+import { use, useEffect, useEffectEvent, useRef, type ReactNode } from "react"
 import { useReactFlowStoreApi } from "reactflow"
 import type { Text } from "../../../../messages/format.ts"
 import type { Hop } from "../../../../worker/protocol/protocol.ts"
@@ -14,6 +14,7 @@ import { askHop } from "../../../tools/actions/ask-why.ts"
 import type { Geometry } from "../canvas/geometry.ts"
 import { hasViewChanged, resetCanvasOver } from "../canvas/screen-canvas.ts"
 import { useDisplay, type Display } from "../direction.ts"
+import type { Layout } from "../layout/layout.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { LabelPainter } from "./labels.ts"
 import { areaOf, Lanes } from "./lanes.ts"
@@ -26,16 +27,26 @@ const clickReach = 8
 /** Traces fade in steps, because each step repaints the whole canvas. */
 const fadeStepMillis = 160
 
+interface Props {
+  readonly geometry: Geometry
+  readonly layout: Layout
+}
+
 /** Messages between components, on a canvas over a view's cards. Clicking one asks why it was sent. */
-export function MessageLayer({ geometry }: { readonly geometry: Geometry }): ReactNode {
+export function MessageLayer({ geometry, layout }: Props): ReactNode {
   const t = useText()
   const canvas = useRef<HTMLCanvasElement>(null)
   const flow = useReactFlowStoreApi().viewportStore
   const { messages, wording } = useDisplay()
-  useEffect(
-    () => (canvas.current ? animate(canvas.current, { t, flow, geometry, messages, wording }) : undefined),
-    [t, flow, geometry, messages, wording],
-  )
+  // A layout whose geometry is the same has the same lanes.
+  const findLanes = useEffectEvent((): Lanes => {
+    const workers = [...world.getState().hosts.values()].flatMap(({ name, role }) => (role === "worker" ? name : []))
+    return new Lanes(layout, workers)
+  })
+  useEffect(() => {
+    if (!canvas.current) return undefined
+    return animate(canvas.current, { t, flow, geometry, lanes: findLanes(), messages, wording })
+  }, [t, flow, geometry, messages, wording])
   if (use(OtherBranchContext) || messages === "none") return null
   return (
     <canvas
@@ -53,12 +64,11 @@ interface Options extends Pick<Display, "messages" | "wording"> {
   readonly t: Text
   readonly flow: ReturnType<typeof useReactFlowStoreApi>["viewportStore"]
   readonly geometry: Geometry
+  readonly lanes: Lanes
 }
 
 /** Paints while there are messages or traces. Returns a function that stops it. */
-function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wording }: Options): () => void {
-  // Users get no lanes: their requests travel along the wires.
-  const lanes = new Lanes(new Map([...geometry.rects].filter(([id]) => id !== "users")))
+function animate(canvas: HTMLCanvasElement, { t, flow, geometry, lanes, messages, wording }: Options): () => void {
   const labels = new LabelPainter(geometry.obstacles)
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)")
   let palette: Palette | undefined
@@ -90,12 +100,9 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, messages, wordi
     if (canvas.hidden || !context) return
     palette ??= readPalette(canvas)
     const flying = hops()
-    const area =
-      flying.length > 0 ? undefined : areaOf(traces().flatMap(({ from, to }) => lanes.between(from, to) ?? []))
+    const area = flying.length > 0 ? undefined : areaOf(traces().map(({ from, to }) => lanes.between(from, to) ?? []))
     const visible = resetCanvasOver(context, flow.getState(), area)
     drawTraces(context, traces(), wallMillis, lanes, palette)
-    // Traces pass behind cards.
-    for (const { x, y, width, height } of geometry.obstacles) context.clearRect(x, y, width, height)
     const { playing } = world.getState()
     drawPackets(context, flying, now, lanes, palette, reducedMotion.matches)
     const labelled = flying.filter(({ followed }) => followed || !playing)

@@ -86,17 +86,10 @@ export function drawTraces(
   }
 }
 
-function strokeLane(
-  context: CanvasRenderingContext2D,
-  { start, startControl, endControl, end }: Lane,
-  colour: string,
-  width: number,
-  alpha: number,
-): void {
+function strokeLane(context: CanvasRenderingContext2D, lane: Lane, colour: string, width: number, alpha: number): void {
   context.globalAlpha = alpha
   context.beginPath()
-  context.moveTo(start.x, start.y)
-  context.bezierCurveTo(startControl.x, startControl.y, endControl.x, endControl.y, end.x, end.y)
+  for (const { x, y } of lane) context.lineTo(x, y)
   context.strokeStyle = colour
   context.lineWidth = width
   context.stroke()
@@ -136,8 +129,9 @@ function drawPacket(
 }
 
 function drawTip(context: CanvasRenderingContext2D, lane: Lane, palette: Palette): void {
+  const { x, y } = pointOn(lane, 1)
   context.beginPath()
-  context.arc(lane.end.x, lane.end.y, 3, 0, 2 * Math.PI)
+  context.arc(x, y, 3, 0, 2 * Math.PI)
   context.fillStyle = palette.accent
   context.fill()
 }

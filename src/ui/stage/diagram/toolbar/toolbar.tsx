@@ -15,6 +15,7 @@ import { SearchField } from "../../../widgets/search-field.tsx"
 import { IconButton } from "../../../widgets/icon-button.tsx"
 import { IconMenu } from "../../../widgets/bar-button.tsx"
 import { PaneBar, PaneButtons } from "../../../widgets/pane-bar.tsx"
+import { DiagramBarSlot } from "../../../widgets/slot.tsx"
 import { NamespaceFilter } from "../../../tools/objects/namespace-filter.tsx"
 import { useSettings } from "../../../view-state/settings.ts"
 import { isCalm } from "../../../view-state/panes.ts"
@@ -45,6 +46,7 @@ export function Toolbar({ canPair }: { readonly canPair: boolean }) {
     <PaneBar data-diagram-toolbar>
       <ViewTabs />
       <FiringAlerts isCrowded={hasAllTools} />
+      <DiagramBarSlot.Place className="contents" />
       {isPartial && (isWhole || hasAllTools) && (
         <button
           type="button"
