@@ -1,4 +1,5 @@
 import type { Layout } from "../layout/layout.ts"
+import { solidsIn } from "../layout/sheet.ts"
 import { pointsAlong } from "../../../widgets/wires/shape.ts"
 import { segmentsOf, sidesOf, type Rect, type Size } from "../../../widgets/rect.ts"
 
@@ -13,7 +14,6 @@ export interface Geometry extends Size {
 
 export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geometry {
   const covers = boxes.filter(({ id, frame }) => frame !== "group" && frame !== "pod" && !id.startsWith("empty:"))
-  const grids = [...rects].filter(([id]) => id.startsWith("grid:"))
   const borders = boxes.filter(({ frame }) => frame === "group" || frame === "pod").flatMap(({ rect }) => sidesOf(rect))
   const segments = wires.filter(({ isOnDemand }) => !isOnDemand).flatMap((wire) => segmentsOf(pointsAlong(wire)))
   const labels = wires.flatMap(({ labelPlace, isOnDemand }) => (labelPlace && !isOnDemand ? labelPlace : []))
@@ -22,6 +22,6 @@ export function geometryOf({ width, height, rects, boxes, wires }: Layout): Geom
     height,
     rects,
     lines: [...borders, ...segments],
-    obstacles: [...covers.map(({ rect }) => rect), ...grids.map(([, rect]) => rect), ...labels],
+    obstacles: [...covers.map(({ rect }) => rect), ...solidsIn(rects), ...labels],
   }
 }

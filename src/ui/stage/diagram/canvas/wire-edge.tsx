@@ -60,7 +60,7 @@ export const WireView = memo(function WireView({ data }: EdgeProps<WireEdge>): R
   const { from, to, purpose, points, state, label, labelPlace, isTunnel, stroke, emphasis, choice, isStopped } =
     data.wire
   const colour = colourOf(data.wire)
-  const hasCorners = points.length > 3 && !data.wire.lane && !data.wire.isOnDemand
+  const hasCorners = points.length > 2 && !data.wire.lane && !data.wire.isOnDemand
   const [start = { x: 0, y: 0 }] = points
   return (
     <g

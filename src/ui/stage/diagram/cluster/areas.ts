@@ -165,10 +165,12 @@ function placePods(sheet: Sheet, facts: ClusterFacts, id: string, all: readonly 
   }
   const { single: pods, shared } = foldPods(sheet, facts, id, all, problemOf)
   const gap = Math.max(6, density.cardGap)
-  const fitting = Math.max(1, Math.floor((room.width + gap) / (podWidthMin + gap)))
+  // Each column has a gutter, in which wires descend to its lower Pods.
+  const columnGap = sheet.shows("services") || sheet.shows("users") ? gutter : gap
+  const fitting = Math.max(1, Math.floor((room.width + columnGap) / (podWidthMin + gap)))
   const count = Math.min(fitting, sheet.hold(`${id} columns`, Math.max(1, pods.length + shared.length)))
-  const width = Math.min(podWidthMax, Math.floor((room.width + gap) / count - gap))
-  const used = count * (width + gap) - gap
+  const width = Math.min(podWidthMax, Math.floor((room.width + columnGap) / count - columnGap))
+  const used = count * (width + columnGap) - columnGap
   const area = { ...room, x: room.x + Math.floor((room.width - used) / 2), width: used }
   const items = pods.map((pod) => {
     const problem = factText(t, pod.object.problem)
@@ -190,7 +192,7 @@ function placePods(sheet: Sheet, facts: ClusterFacts, id: string, all: readonly 
       width,
     }
   })
-  const columns = Array.from({ length: count }, (_, i) => i * (width + gap))
+  const columns = Array.from({ length: count }, (_, i) => i * (width + columnGap))
   const height = slots(sheet, [...items, ...shared.map((card) => ({ card, width }))], area, {
     name: id,
     parent: id,

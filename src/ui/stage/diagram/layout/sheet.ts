@@ -44,6 +44,10 @@ export interface SheetOptions {
 
 export const groupId = (subject: string): string => `group:${subject}`
 
+/** What covers a place without being a box: a control, or the painted squares of a large cluster's Pods. */
+export const solidsIn = (rects: ReadonlyMap<string, Rect>): readonly Rect[] =>
+  [...rects].flatMap(([id, rect]) => (/^(control|grid):/.test(id) ? rect : []))
+
 /** A card with a problem, or the frame of a machine that has failed. */
 export const isFault = ({ marks = [], subject }: Box): boolean =>
   marks.some((mark) => mark === "problem" || mark === "cause" || (mark === "alert" && subject !== undefined))

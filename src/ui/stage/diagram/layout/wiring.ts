@@ -3,7 +3,7 @@ import { equalJson, type Json } from "../../../../core/base/json.ts"
 import type { Rect, Size } from "../../../widgets/rect.ts"
 import { routesOf, type Route } from "../../../widgets/wires/router.ts"
 import { segmentsAlong, type Connection, type Terrain } from "../../../widgets/wires/terrain.ts"
-import type { Box } from "./sheet.ts"
+import { solidsIn, type Box } from "./sheet.ts"
 import { textWidth } from "./text-width.ts"
 import { phraseGap, rowWidth, spanWidth } from "./typeset.ts"
 import { labelSize, type Link, type Wire } from "./wire.ts"
@@ -53,10 +53,8 @@ export function inkOf({ rect, frame, lines, lead, padding, isCentred }: Box): re
 
 function terrainOf({ boxes, rects, width, height }: Placed): Terrain {
   const cards = boxes.flatMap(inkOf)
-  // The squares of a large cluster's Pods are painted, and have no boxes.
-  const painted = [...rects].flatMap(([id, rect]) => (id.startsWith("grid:") ? rect : []))
   const frames = boxes.filter(({ subject }) => subject !== undefined).map(({ rect }) => rect)
-  return { width, height, obstacles: [...cards, ...painted], frames }
+  return { width, height, obstacles: [...cards, ...solidsIn(rects)], frames }
 }
 
 function connectionOf(link: Link, rects: Placed["rects"]): Connection | undefined {

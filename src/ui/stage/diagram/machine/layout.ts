@@ -25,7 +25,7 @@ interface Cards {
 }
 
 /** The place of the list from which the user chooses a machine. */
-export const chooserId = "chooser"
+export const chooserId = "control:chooser"
 const chooser = { width: 150, height: 26 }
 /** Between two parts, and between the two frames. Each has room for an arrow. */
 const partGap = 20

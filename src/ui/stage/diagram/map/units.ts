@@ -19,10 +19,10 @@ export interface Unit {
 /** With so few workloads, their cards start open. A lesson about what is inside them may have more. */
 const openMax = { usually: 2, asSubject: 6 }
 
-/** Whether the display has an object's part, or asks for that very object. */
+/** Whether the display has an object's part, or includes the object by its key. */
 export function isShown({ display }: MapFacts, object: GraphObject): boolean {
   const part = partOf(object)
-  return display.include.includes(object.key) || part === undefined || isPartDrawn(display, part)
+  return display.include.some((prefix) => object.key.startsWith(prefix)) || part === undefined || isPartDrawn(display, part)
 }
 
 /** By namespace and name, so that the order in which they were created does not shape the map. */

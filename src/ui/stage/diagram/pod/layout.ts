@@ -22,10 +22,10 @@ export interface PodFacts {
 }
 
 /** The place of the list from which the user chooses a Pod. */
-export const chooserId = "chooser"
+export const chooserId = "control:chooser"
 const chooser = { width: 190, height: 26 }
 /** The place of the checkbox for the Linux layers. */
-export const linuxSwitchId = "linux-switch"
+export const linuxSwitchId = "control:linux-switch"
 const linuxSwitch = { width: 104, height: chooser.height }
 const widthMax = 1100
 /** In a narrower pane, the network is a strip above the containers, and the controls go below the Pod. */
