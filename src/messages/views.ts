@@ -359,6 +359,7 @@ export const views = {
     taint: "taint {{taint}}",
   },
   source: {
+    missing: "{{kind}} {{name}} does not exist",
     users: "Visitors",
     browser: "Your browser",
     terminal: "Your terminal",

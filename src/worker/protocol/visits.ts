@@ -27,6 +27,8 @@ export interface Source {
    * on, the graph's edges lead to the Pods. Empty if nothing has the address.
    */
   readonly way: readonly (readonly string[])[]
+  /** The Service, Ingress or Gateway at which its requests used to enter, once that is deleted. */
+  readonly missing?: { readonly kind: string; readonly name: string }
 }
 
 export type Entrance = Tunnel | Balancer | NodePort

@@ -23,7 +23,7 @@ function taskHeight(shown: Tab | "diagram", showsExperiment: boolean): string {
   // The height is fixed, so that an explanation does not move the slider from under the finger.
   if (shown === "diagram" && showsExperiment) return "h-[max(200px,100%-580px)] wide-low:h-auto"
   if (shown === "diagram")
-    return "fits-part max-h-[clamp(40%,100%-var(--stage),54%)] has-data-[testid=guess]:max-h-[76%]"
+    return "fits-part max-h-[clamp(40%,100%-var(--stage),54%)] has-data-[testid=guess]:max-h-[clamp(44%,100%-var(--stage),76%)]"
   // Twenty lines of YAML, or ten rows of the terminal.
   if (paneOf(shown) === "editor") return "h-[max(40%,100%-465px)] wide-low:h-auto"
   return "max-h-[50%] has-data-lesson:max-h-[max(50%,100%-338px)]"

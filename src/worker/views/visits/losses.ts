@@ -69,6 +69,11 @@ export class RecentLosses {
     for (const [key, { loss }] of this.#entries) if (loss.source === source) this.#entries.delete(key)
   }
 
+  /** A line through a card that has been deleted would show a way that no longer exists. */
+  forgetThrough(stop: string): void {
+    for (const [key, { loss }] of this.#entries) if (loss.stops.includes(stop)) this.#entries.delete(key)
+  }
+
   add(loss: Loss, at: Micros): void {
     const key = [loss.source, loss.stops.at(-1), loss.name].join(" ")
     const known = this.#entries.get(key)?.loss

@@ -66,6 +66,20 @@ function watched(options: Partial<VisitOptions> = {}) {
 }
 
 describe("the users' requests", () => {
+  test.each([
+    [true, { kind: "Service", name: "web" }],
+    [false, undefined],
+  ])("name their deleted Service until it is back, if causes are shown (%s) @medium", (withCauses, expected) => {
+    const { cluster, send, watch } = watched({ withCauses })
+    const missing = () => watch(2).visits.sources[0]?.missing
+    send("web", 2)
+    expect(missing()).toBeUndefined()
+    cluster.command("kubectl delete service web")
+    expect(missing()).toEqual(expected)
+    cluster.command("kubectl apply -f -", { stdin: web })
+    expect(missing()).toBeUndefined()
+  })
+
   test("are counted as the traffic counts them, and each has its real Pod and outcome @medium", () => {
     const { cluster, send, watch, journeys, pods } = watched()
     const [lost, kept] = pods()

@@ -1,11 +1,13 @@
 import type { Pod } from "../../../core/api/kinds/core/pod/types.ts"
+import { baseName } from "../../../core/base/base-name.ts"
+import { textAt, valueAt } from "../../../core/base/json-path.ts"
 import type { Micros } from "../../../core/base/time.ts"
 import type { Kernel } from "../../../core/sim/kernel.ts"
 import { withoutPort, type WebRequest } from "../../../machine/net/web.ts"
 import { JourneyLog, type FollowedRequest } from "../../observers/packets/journey-log.ts"
 import { PacketCapture } from "../../observers/packets/packet-capture.ts"
 import type { DiagramData } from "../../protocol/diagram.ts"
-import type { Entrance, Itinerary, Journey, Loss } from "../../protocol/visits.ts"
+import type { Entrance, Itinerary, Journey, Loss, Source } from "../../protocol/visits.ts"
 import { ObjectIndex } from "../graph/object-index.ts"
 import type { ObjectTracker } from "../object-changes.ts"
 import { AddressBook } from "./address-book.ts"
@@ -57,6 +59,8 @@ export class VisitFeed {
   #losses = new RecentLosses()
   /** What each source addressed last. Its losses end with that address. */
   readonly #targets = new Map<string, string>()
+  /** By the ID of a source, the last object at which its requests to that address entered. */
+  readonly #entered = new Map<string, NonNullable<Source["missing"]> & { readonly key: string }>()
 
   take(kernel: Kernel, objects: ObjectTracker, { shows, withCauses, speed }: VisitOptions): VisitUpdate {
     this.#follow(kernel, shows === "journeys")
@@ -67,10 +71,7 @@ export class VisitFeed {
     for (const request of requests) if (request.sender.type === "terminal") this.#countCommand(request)
     const unhealthy = shows === "journeys" ? unhealthyNodesIn(kernel) : () => []
     const sources = sourcesIn({ kernel, book, unhealthy }, this.#terminal)
-    for (const { id, target } of sources) {
-      if (this.#targets.get(id) !== target) this.#losses.forget(id)
-      this.#targets.set(id, target)
-    }
+    const missing = new Map(sources.map((source) => [source.id, this.#noteTarget(source, objects)]))
     const followed = requests.flatMap((request) => {
       const journey = journeyOf(request, sources, book())
       return journey ? { request, journey } : []
@@ -102,6 +103,7 @@ export class VisitFeed {
           lost,
           ...(withCauses && hasFailedLookups && { hasFailedLookups }),
           way: showsWays ? way.stages : [],
+          ...(showsWays && withCauses && missing.get(id)),
         })),
         entrances: showsWays ? entrancesOf(sources, book()) : [],
       },
@@ -119,6 +121,23 @@ export class VisitFeed {
     this.#terminal = undefined
     this.#waiting.clear()
     this.#losses = new RecentLosses()
+  }
+
+  /** Remembers what a source addresses. Returns the object at which it entered before, if that has gone. */
+  #noteTarget({ id, target, way }: Sending, { all }: ObjectTracker): Pick<Source, "missing"> {
+    if (this.#targets.get(id) !== target) {
+      this.#losses.forget(id)
+      this.#entered.delete(id)
+    }
+    this.#targets.set(id, target)
+    // What a Gateway owns outlives it for a moment.
+    const isOwn = (stop: string): boolean => all.has(stop) && !valueAt(all.get(stop), ["metadata", "ownerReferences"])
+    const key = way.stages.flat().find((stop) => isOwn(stop) && !stop.startsWith("pods/"))
+    if (key !== undefined) this.#entered.set(id, { key, kind: textAt(all.get(key), "kind"), name: baseName(key) })
+    const entered = this.#entered.get(id)
+    if (!entered || all.has(entered.key)) return {}
+    this.#losses.forgetThrough(entered.key)
+    return { missing: { kind: entered.kind, name: entered.name } }
   }
 
   #follow(kernel: Kernel, isOn: boolean): void {

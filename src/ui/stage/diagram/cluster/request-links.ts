@@ -75,8 +75,12 @@ export function requestLinks(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
   return links.map((link) => {
     const { from, to } = link
     const isSpare = (from.startsWith("services/") && !wired.has(from)) || (rects.get(to)?.y ?? 0) >= controlTop
+    // A proxy answers by itself if a route's Service has no Pod, so the lost request ends before this link.
+    const [start, end] = [from, to].map((key) => facts.appearances.get(key)?.object)
+    const leadsNowhere = start?.role === "route" && end?.role === "service" && end.look === "failed"
     return {
       ...link,
+      ...(leadsNowhere && { state: "broken" }),
       purpose: "flow",
       heading: "down",
       isTunnel: from.startsWith("tunnel:"),

@@ -81,7 +81,7 @@ interface SlotOptions {
   /** The offsets at which a card may start. */
   readonly columns: readonly number[]
   readonly gap: number
-  /** Whether the cards move up together if the top row has become empty. */
+  /** Whether the cards move up, into an empty top row and into gaps that are too low for a card. */
   readonly rises?: boolean
 }
 
@@ -106,12 +106,25 @@ export function slots(sheet: Sheet, items: readonly SlotItem[], area: Area, opti
     y: sheet.recall(`${name} ${item.card.id} y`),
   }))
   const lift = rises ? Math.min(...recalled.map(({ y }) => y ?? 0)) : 0
+  /** By column, how far the last card has moved up. Those below it follow. */
+  const risen = new Map<number, number>()
   const order = (y: number | undefined): number => y ?? Number.MAX_SAFE_INTEGER
   for (const { card, width, x, y } of recalled.toSorted((a, b) => order(a.y) - order(b.y))) {
     const height = sheet.heightOf(card, width)
     const offsets = columns.filter((offset) => offset === 0 || offset + width <= area.width)
+    const yAt = (offset: number): number => {
+      const kept = firstFreeY(offset, (y ?? 0) - lift, width, height)
+      const above = taken.filter(
+        (other) => other.x < offset + width && offset < other.x + other.width && other.y < kept,
+      )
+      const top = Math.max(0, ...above.map((other) => other.y + other.height + gap))
+      // A card above that has become lower leaves a gap which no other card could take.
+      const closes = rises && kept - top - (risen.get(offset) ?? 0) < height
+      if (closes) risen.set(offset, kept - top)
+      return closes ? top : kept
+    }
     const place = (x !== undefined && offsets.includes(x) ? [x] : offsets)
-      .map((offset) => ({ x: offset, y: firstFreeY(offset, (y ?? 0) - lift, width, height), width, height }))
+      .map((offset) => ({ x: offset, y: yAt(offset), width, height }))
       .reduce((best, each) => (each.y < best.y ? each : best))
     taken.push(place)
     sheet.remember(`${name} ${card.id} x`, place.x)

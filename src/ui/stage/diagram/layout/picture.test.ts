@@ -109,6 +109,14 @@ describe("a wrong selector", () => {
     expect(results.map(({ layout }) => layout.rects.has("services/default/web"))).toEqual([false, false, true])
   })
 
+  test("needs no Pods, which a lesson about Services alone draws only if they fail", async () => {
+    const faults = ["selector", "crash"] as const
+    const results = await Promise.all(
+      faults.map((fault) => check(shapeWith(fault), { show: ["users", "services"] }, pane)),
+    )
+    expect(results.map(({ layout }) => layout.boxes.some(({ id }) => id.startsWith("pods/")))).toEqual([false, true])
+  })
+
   test("makes its card wider, and not higher", async () => {
     const [before, after] = await Promise.all(
       [shapeWith(), shapeWith("selector")].map(async (shape) => (await check(shape, {}, pane)).layout),

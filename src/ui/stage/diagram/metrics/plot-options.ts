@@ -22,6 +22,8 @@ export interface Drawn {
 }
 
 const fontPixels = 12
+/** The diameter of a mark's label, which stands above the lines. */
+const labelPixels = 16
 const timeSteps = [60, 120, 300, 600, 900, 1_800, 3_600, 7_200].map(seconds)
 const byteSteps = Array.from({ length: 42 }, (_, power) => 2 ** power)
 const identityColours = 8
@@ -51,7 +53,7 @@ export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: u
     points: { show: false, size: 4, filter: isolatedPoints },
   }))
   return {
-    padding: [8, 20, 0, 0],
+    padding: [labelPixels + 2, 20, 0, 0],
     legend: { show: false },
     cursor: {
       bind: { mousemove: inPlotPixels },
@@ -126,19 +128,20 @@ function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
     drawLine(x, "accent", 2)
   }
   // The labels come last, so that no line crosses them.
-  const diameter = 16 * ratio
-  let last = { x: -Infinity, row: 0 }
-  for (const { at, label, colour } of marks) {
+  const diameter = labelPixels * ratio
+  const y = bbox.top - diameter / 2 - ratio
+  let limit = Infinity
+  for (const { at, label, colour } of marks.toReversed()) {
     if (label === undefined) continue
-    // A label that would cover the one before goes below it.
-    last = { x: xOf(at), row: xOf(at) - last.x < diameter * 0.8 ? (last.row + 1) % 3 : 0 }
-    const y = bbox.top + last.row * diameter
+    // A label that would cover the next one moves to its left.
+    const x = Math.min(xOf(at), limit)
+    limit = x - diameter
     ctx.fillStyle = themeColour(colour)
     ctx.beginPath()
-    ctx.arc(last.x, y, diameter / 2, 0, 2 * Math.PI)
+    ctx.arc(x, y, diameter / 2, 0, 2 * Math.PI)
     ctx.fill()
     ctx.fillStyle = themeColour("canvas")
-    ctx.fillText(label, last.x, y + ratio)
+    ctx.fillText(label, x, y + ratio)
   }
   ctx.restore()
 }

@@ -16,7 +16,7 @@ export function WorkloadsTab({ shown, overview, axis }: WorkloadMetrics): ReactN
   return (
     <div className="flex h-full flex-col px-2 pb-1">
       <Legend graphs={Object.values(shown.graphs)} />
-      <div className="grid min-h-0 flex-1 auto-rows-[minmax(104px,1fr)] grid-cols-1 gap-x-3 gap-y-1 @min-[420px]:grid-cols-2 @min-[660px]:grid-cols-3">
+      <div className="grid min-h-0 flex-1 auto-rows-[minmax(112px,1fr)] grid-cols-1 @max-[420px]:grid-rows-[112px_112px_max-content] gap-x-3 gap-y-1 @min-[420px]:grid-cols-2 @min-[660px]:grid-cols-3">
         {signals.map((signal) => (
           <SignalGraph
             key={signal}

@@ -10,18 +10,29 @@ export const containerId = (name: string): string => `container:${name}`
 export const mountId = (container: string, index: number): string => `mount:${container}:${index}`
 export const volumeId = (id: string): string => `volume:${id}`
 
+/** The Services before a Pod. */
+interface Front {
+  readonly services: readonly string[]
+  readonly serviceFault: string
+}
+
 /** The network namespace that the containers share: a column beside them, or a strip above them. */
-export function networkCard(sheet: Sheet, { object }: PodDetail, services: readonly string[], isStrip: boolean): Card {
+export function networkCard(
+  sheet: Sheet,
+  { object }: PodDetail,
+  { services, serviceFault }: Front,
+  isStrip: boolean,
+): Card {
   const { t, density } = sheet
   const ip = object.pod?.ip || t("views>pod>noIp")
   const selectedBy = services.length > 0 ? t("views>pod>services", { services: services.join(", ") }) : ""
   return {
     id: networkId,
     frame: "card",
-    marks: ["tint"],
+    marks: [serviceFault ? "problem" : "tint"],
     isCentred: !isStrip,
     selects: object.key,
-    description: sentences(`${t("views>pod>ip")} ${ip}`, t("views>pod>shared"), selectedBy),
+    description: sentences(`${t("views>pod>ip")} ${ip}`, t("views>pod>shared"), selectedBy, serviceFault),
     rows: isStrip
       ? [
           row(
@@ -33,6 +44,7 @@ export function networkCard(sheet: Sheet, { object }: PodDetail, services: reado
             ...detailRow(sheet, t("views>pod>shared")),
             ...detailRow(sheet, selectedBy, "label"),
           ),
+          problemRow(sheet, serviceFault),
         ]
       : [
           row(phrase(icon("network", 20, "identity"))),
@@ -40,6 +52,7 @@ export function networkCard(sheet: Sheet, { object }: PodDetail, services: reado
           row(phrase(text(ip, "name", density.body))),
           detailRow(sheet, t("views>pod>shared")),
           detailRow(sheet, selectedBy, "label"),
+          problemRow(sheet, serviceFault),
         ],
   }
 }

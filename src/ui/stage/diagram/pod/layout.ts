@@ -17,6 +17,8 @@ export interface PodFacts {
   readonly appearance: Appearance | undefined
   /** The names of the Services that select it. */
   readonly services: readonly string[]
+  /** The fault of a Service that is meant for it, in words. */
+  readonly serviceFault?: string | undefined
   /** Whether its processes, shim and kernel are drawn instead of its containers and volumes. */
   readonly showsLinux?: boolean
 }
@@ -100,11 +102,16 @@ function drawPod(sheet: Sheet, facts: PodFacts): Drawing {
 }
 
 /** The network, the containers and the volumes. Returns the height. */
-function placeParts(sheet: Sheet, { detail, services }: PodFacts, area: Area, colour: string): number {
+function placeParts(
+  sheet: Sheet,
+  { detail, services, serviceFault = "" }: PodFacts,
+  area: Area,
+  colour: string,
+): number {
   const { key } = detail.object
   const isWide = sheet.pane.width >= wideFrom
   const [gap, columnGap] = [Math.min(12, sheet.density.gap), isWide ? 56 : 20]
-  const network = { ...networkCard(sheet, detail, services, !isWide), colour }
+  const network = { ...networkCard(sheet, detail, { services, serviceFault }, !isWide), colour }
   const networkWidth = Math.floor(area.width * 0.18)
   const volumesWidth = Math.max(124, Math.floor(area.width * 0.23))
   const left = isWide ? networkWidth + columnGap : 0

@@ -8,7 +8,8 @@ import { Chooser } from "../canvas/chooser.tsx"
 import { useAppearances } from "../cards/appearance.ts"
 import { Empty } from "../empty.tsx"
 import type { Rect } from "../../../widgets/rect.ts"
-import { useGraph, useScene } from "../scene.ts"
+import { hasOwnFault } from "../faulty-parts.ts"
+import { factText, useGraph, useScene } from "../scene.ts"
 import { chooserId, linuxSwitchId, podSubject } from "./layout.ts"
 import { chooseDisplay, useDisplay } from "../direction.ts"
 import { useHighlight } from "../highlight.ts"
@@ -39,8 +40,12 @@ function Pod({ detail }: { readonly detail: PodDetail }): ReactNode {
   const subject = useMemo(() => {
     const selecting = graph.edges.filter(({ type, to }) => type === "selects" && to === key)
     const services = selecting.flatMap(({ from }) => appearances.get(from)?.object.name ?? [])
-    return podSubject({ detail, appearance: appearances.get(key), services, showsLinux })
-  }, [detail, key, graph, appearances, showsLinux])
+    const broken = graph.objects.find(
+      (each) => each.role === "service" && each.workload === detail.object.workload && hasOwnFault(each, graph),
+    )
+    const serviceFault = broken && `${broken.kind} ${broken.name}: ${factText(t, broken.problem)}`
+    return podSubject({ detail, appearance: appearances.get(key), services, serviceFault, showsLinux })
+  }, [t, detail, key, graph, appearances, showsLinux])
   const choices = new Set([...graph.objects.filter(({ role }) => role === "pod").map((pod) => pod.key), key])
   return (
     <Canvas subject={subject}>

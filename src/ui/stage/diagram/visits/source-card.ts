@@ -2,6 +2,7 @@ import type { Text } from "../../../../messages/format.ts"
 import type { HostView } from "../../../../worker/protocol/protocol.ts"
 import type { Source } from "../../../../worker/protocol/visits.ts"
 import { machineFault } from "../cards/machine-cards.ts"
+import { problemRow } from "../cards/object-card.ts"
 import { icon, phrase, row, text, type Card, type Phrase } from "../layout/content.ts"
 import { level } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
@@ -27,6 +28,9 @@ const roomFor = { served: 4444, lost: 444 }
 const paceOf = (t: Text, { rate }: Source): string =>
   rate === undefined ? "" : rate === 0 ? t("views>source>stopped") : t("views>source>rate", { rate })
 
+/** Why its requests lead nowhere, if that is known. */
+export const missingText = (t: Text, { missing }: Source): string => (missing ? t("views>source>missing", missing) : "")
+
 export function sourceFrame(t: Text, source: Source): Omit<Card, "rows"> {
   const { id, type, target, lost, hasFailedLookups } = source
   return {
@@ -39,6 +43,7 @@ export function sourceFrame(t: Text, source: Source): Omit<Card, "rows"> {
       paceOf(t, source),
       t(`views>source>state>${lost}`),
       hasFailedLookups && t("traffic>kind>dns"),
+      missingText(t, source),
     ),
   }
 }
@@ -90,8 +95,12 @@ export function sourceCards(sheet: Sheet, { sources, hosts, named }: Facts, widt
     const lines = isStacked && type === "users" ? stacked : fitsOneLine ? [[...title, ...counts]] : [title, counts]
     return {
       ...sourceFrame(t, source),
-      marks: lost === "most" && isCounted(source) ? ["alert"] : [],
-      rows: [...lines, row(type === "users" && machine && machineFault(sheet, machine))],
+      marks: (lost === "most" || source.missing) && isCounted(source) ? ["alert"] : [],
+      rows: [
+        ...lines,
+        row(type === "users" && machine && machineFault(sheet, machine)),
+        problemRow(sheet, isCounted(source) ? missingText(t, source) : ""),
+      ],
     }
   }
   const isAskedFor = isNamed(named, "users") || (sources.length === 0 && sheet.isSubject("users"))
