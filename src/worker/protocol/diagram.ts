@@ -437,6 +437,6 @@ export interface SequenceMessage {
   readonly essential: boolean
 }
 
-/** A Service that lags a moment behind its Pods has only the plain symptom. */
+/** Whether a Service fails for a known cause. One that only lags behind its Pods has just the symptom. */
 export const isBrokenService = ({ look, problem }: Pick<GraphObject, "look" | "problem">): boolean =>
   look === "failed" && typeof problem === "object" && problem.say !== "noReadyEndpoints"

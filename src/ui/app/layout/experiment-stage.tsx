@@ -61,9 +61,13 @@ export function ExperimentBar({ staged }: Props): ReactNode {
 
 /** Asks the other panes for room whenever the figure would scroll. Returns a function that stops. */
 function trackNeed(pane: HTMLElement): () => void {
+  let width = pane.offsetWidth
   const observer = new ResizeObserver(() => {
     const [area, shortfall] = [pane.closest("[data-diagram-area]"), pane.scrollHeight - pane.clientHeight]
     if (area && shortfall > 0) reportFigureNeed(area.clientHeight + shortfall)
+    // A wider figure may be less high. If it is not, it asks again.
+    else if (pane.offsetWidth > width) reportFigureNeed(0)
+    width = pane.offsetWidth
   })
   for (const each of [pane, ...pane.children]) observer.observe(each)
   return () => {

@@ -66,6 +66,9 @@ export function displayOf(...directions: readonly (Direction | undefined)[]): Di
 export const isPartDrawn = ({ parts, revealed = [] }: Display, part: DiagramPart): boolean =>
   parts.includes(part) || revealed.includes(part)
 
+export const isIncluded = ({ include }: Display, key: string): boolean =>
+  include.some((prefix) => key.startsWith(prefix))
+
 /** Whether a part is one of the few that are drawn, and so what the diagram is about. */
 export const isSubject = ({ parts }: Pick<Display, "parts">, part: DiagramPart): boolean =>
   parts.includes(part) && parts.length < diagramParts.length / 2

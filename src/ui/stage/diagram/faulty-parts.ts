@@ -8,8 +8,14 @@ import { present } from "./layout/content.ts"
 /** Whether an object's problem is on the requests' way, and one that the cards of the Pods would not show. */
 export function hasOwnFault({ role, look, problem, workload }: GraphObject, { objects }: ObjectGraph): boolean {
   if (role === "route" || role === "gateway") return role === "route" || look === "failed"
-  const hasReadyPod = objects.some((each) => each.role === "pod" && each.look === "ready" && each.workload === workload)
-  return role === "service" && isBrokenService({ look, problem }) && hasReadyPod
+  if (role !== "service" || !isBrokenService({ look, problem })) return false
+  return objects.some((each) => each.role === "pod" && each.look === "ready" && each.workload === workload)
+}
+
+/** A Pod in a crash loop also counts while it runs, or the picture would change with each restart. */
+function failsBehindService({ role, look, problem, pod, workload }: GraphObject, { objects }: ObjectGraph): boolean {
+  const fails = role === "pod" && ((look === "failed" && problem !== undefined) || (pod?.restarts ?? 0) > 0)
+  return fails && objects.some((each) => each.role === "service" && each.workload === workload)
 }
 
 /** The display, with the routes, the Services or the Pods behind those if one of them has a fault of its own. */
@@ -19,12 +25,11 @@ export function withFaultyParts(display: Display, graph: ObjectGraph): Display {
   // A diagram of something else, such as the control plane alone, stays as it is.
   if (!showsPods && !has("workloads", "services")) return display
   const faulty = new Set(graph.objects.filter((each) => each.problem && hasOwnFault(each, graph)).map(partOf))
-  const hasFailedPod = graph.objects.some(({ role, look, problem }) => role === "pod" && look === "failed" && problem)
   const revealed = present<DiagramPart>(
     faulty.has("routes") && "routes",
     // A route's fault is often the Service that it names.
     faulty.size > 0 && "services",
-    hasFailedPod && !showsPods && !has("workloads") && "pods",
+    !showsPods && !has("workloads") && graph.objects.some((each) => failsBehindService(each, graph)) && "pods",
   )
   return revealed.every((part) => has(part)) ? display : { ...display, revealed }
 }

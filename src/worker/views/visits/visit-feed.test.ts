@@ -66,6 +66,16 @@ function watched(options: Partial<VisitOptions> = {}) {
 }
 
 describe("the users' requests", () => {
+  test("do not miss a Service that is deleted after they have stopped @medium", () => {
+    const { cluster, send, watch } = watched()
+    send("web", 2)
+    watch(2)
+    cluster.sendTraffic({ type: "traffic/stop", id: "users" })
+    watch(1)
+    cluster.command("kubectl delete service web")
+    expect(watch(2).visits.sources).toEqual([expect.not.objectContaining({ missing: expect.anything() })])
+  })
+
   test.each([
     [true, { kind: "Service", name: "web" }],
     [false, undefined],

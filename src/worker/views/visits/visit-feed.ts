@@ -123,8 +123,8 @@ export class VisitFeed {
     this.#losses = new RecentLosses()
   }
 
-  /** Remembers what a source addresses. Returns the object at which it entered before, if that has gone. */
-  #noteTarget({ id, target, way }: Sending, { all }: ObjectTracker): Pick<Source, "missing"> {
+  /** Remembers what a source addresses. Returns the object at which it entered before, if that has gone and it still sends. */
+  #noteTarget({ id, target, way, rate = 0, lost }: Sending, { all }: ObjectTracker): Pick<Source, "missing"> {
     if (this.#targets.get(id) !== target) {
       this.#losses.forget(id)
       this.#entered.delete(id)
@@ -137,11 +137,13 @@ export class VisitFeed {
     const entered = this.#entered.get(id)
     if (!entered || all.has(entered.key)) return {}
     this.#losses.forgetThrough(entered.key)
-    return { missing: { kind: entered.kind, name: entered.name } }
+    const isAffected = rate > 0 || lost === "some" || lost === "most"
+    return isAffected ? { missing: { kind: entered.kind, name: entered.name } } : {}
   }
 
   #follow(kernel: Kernel, isOn: boolean): void {
     // A seek replaces the kernel.
+    if (kernel !== this.#kernel) this.#entered.clear()
     if (kernel !== this.#kernel || !isOn) this.close()
     this.#kernel = kernel
     // The packets of a cluster in two workers cannot be followed.

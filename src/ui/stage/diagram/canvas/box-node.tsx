@@ -189,7 +189,7 @@ const shortcut = "absolute flex w-6 cursor-pointer items-center justify-center t
 /** A heading has room for its buttons. */
 const inHeading = `${shortcut} top-px h-6 max-h-[calc(100%-2px)] rounded-card hover:bg-hover`
 /** A card has none, so its buttons are tabs on its upper border. They take clicks in a larger area. */
-const onBorder = `${shortcut} -top-1.5 h-[11px] rounded-full border border-line-strong bg-raised opacity-0 group-hover/card:opacity-100 before:absolute before:-inset-x-px before:-top-1 before:-bottom-2.5`
+const onBorder = `${shortcut} -top-1.5 h-[11px] rounded-full border border-line-strong bg-raised opacity-0 group-hover/card:opacity-100 before:absolute before:-inset-x-px before:-top-px before:h-6`
 
 /** A shortcut for the pointer. The card's menu has the same. */
 function Toggle({ id, isOpen }: { readonly id: string; readonly isOpen: boolean }): ReactNode {

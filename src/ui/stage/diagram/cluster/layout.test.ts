@@ -380,7 +380,7 @@ describe("areas in place of nodes", () => {
       workload.y - bottomOf(pod),
       bottomOf(area) - bottomOf(workload),
     ]).toEqual([11, 28, 28, 11])
-    expect([pod, at(second.key)]).toMatchObject([48, 456].map((x) => ({ x, y: pod.y, width: 400 })))
+    expect([pod, at(second.key)]).toMatchObject([44, 460].map((x) => ({ x, y: pod.y, width: 400 })))
     expect(wires).toHaveLength(3)
   })
 

@@ -71,13 +71,16 @@ export function requestLinks(sheet: Sheet, facts: ClusterFacts, flow: Flow): rea
     .flatMap(({ id }) => (drawn.some(({ from }) => from === id) ? [] : id))
   const links = withJunctions(sheet, drawn, stranded)
   const wired = wiredServices(links, facts, flow)
+  const hasEndpoints = (service: string): boolean =>
+    flow.links.some(({ from, state }) => from === service && state === "active")
   const controlTop = rects.get(floorId)?.y ?? Infinity
   return links.map((link) => {
     const { from, to } = link
     const isSpare = (from.startsWith("services/") && !wired.has(from)) || (rects.get(to)?.y ?? 0) >= controlTop
     // A proxy answers by itself if a route's Service has no Pod, so the lost request ends before this link.
     const [start, end] = [from, to].map((key) => facts.appearances.get(key)?.object)
-    const leadsNowhere = start?.role === "route" && end?.role === "service" && end.look === "failed"
+    const leadsNowhere =
+      start?.role === "route" && end?.role === "service" && end.look === "failed" && !hasEndpoints(to)
     return {
       ...link,
       ...(leadsNowhere && { state: "broken" }),

@@ -81,7 +81,7 @@ interface SlotOptions {
   /** The offsets at which a card may start. */
   readonly columns: readonly number[]
   readonly gap: number
-  /** Whether the cards move up, into an empty top row and into gaps that are too low for a card. */
+  /** Whether the cards move up, into an empty top row and into gaps that are too small for a card. */
   readonly rises?: boolean
 }
 
@@ -118,15 +118,14 @@ export function slots(sheet: Sheet, items: readonly SlotItem[], area: Area, opti
         (other) => other.x < offset + width && offset < other.x + other.width && other.y < kept,
       )
       const top = Math.max(0, ...above.map((other) => other.y + other.height + gap))
-      // A card above that has become lower leaves a gap which no other card could take.
-      const closes = rises && kept - top - (risen.get(offset) ?? 0) < height
-      if (closes) risen.set(offset, kept - top)
-      return closes ? top : kept
+      // A card above that has become shorter leaves a gap which no other card could take.
+      return rises && kept - top - (risen.get(offset) ?? 0) < height ? top : kept
     }
     const place = (x !== undefined && offsets.includes(x) ? [x] : offsets)
       .map((offset) => ({ x: offset, y: yAt(offset), width, height }))
       .reduce((best, each) => (each.y < best.y ? each : best))
     taken.push(place)
+    risen.set(place.x, Math.max(0, (y ?? 0) - lift - place.y))
     sheet.remember(`${name} ${card.id} x`, place.x)
     sheet.remember(`${name} ${card.id} y`, place.y)
     sheet.place(card, { x: area.x + place.x, y: area.y + place.y, width }, parent)

@@ -4,10 +4,12 @@ import { describe, expect, test } from "vitest"
 import { caseCount } from "../../../../dev/testing/case-count.ts"
 import { openCatalogue } from "../../../../messages/catalogue.ts"
 import type { Direction } from "../../../../world/scenarios/direction.ts"
+import { inside, widened } from "../../../widgets/rect.ts"
 import { displayOf } from "../direction.ts"
 import { sceneOf, type ClusterShape } from "../fixtures/clusters.ts"
 import { boxText } from "../fixtures/facts.ts"
 import { checkPicture } from "../fixtures/picture-faults.ts"
+import { Lanes } from "../packets/lanes.ts"
 import { fold } from "./density.ts"
 import type { Layout } from "./layout.ts"
 import { isFault } from "./sheet.ts"
@@ -90,6 +92,15 @@ test("a generated cluster has no line through a card, and folds away no fault, n
     }),
     { numRuns: caseCount(1_000, 40) },
   )
+})
+
+test("many nodes share the lane of their routine messages, but a lost one starts at its node", async () => {
+  const shape = { nodeCount: 14, tiers: [], hasRoute: false, hasDeadNode: false }
+  const { layout } = await check(shape, {}, panes.projector)
+  const lanes = new Lanes(layout, [...sceneOf(shape).nodes.keys()])
+  const from = (node: string, lost = false) => lanes.between(node, "control-plane/kube-apiserver", { lost })!
+  expect(from("node-1")).toBe(from("node-14"))
+  expect(inside(widened(layout.rects.get("node-1")!, 1), from("node-1", true)[0]!)).toBe(true)
 })
 
 describe("a wrong selector", () => {

@@ -93,7 +93,7 @@ export class Sheet {
 
   /** Whether a lesson or the user has picked this part, rather than showing everything. */
   isPicked(part: DiagramPart): boolean {
-    return this.shows(part) && this.display.parts.length < diagramParts.length
+    return this.display.parts.includes(part) && this.display.parts.length < diagramParts.length
   }
 
   isSubject(part: DiagramPart): boolean {

@@ -4,6 +4,7 @@ import { cardOfStop } from "../../../../worker/protocol/map.ts"
 import { proxiesIn } from "../../../../worker/protocol/proxies.ts"
 import { dnsService } from "../../../tools/actions/offered-traffic.ts"
 import { isDelivery } from "./delivery-card.ts"
+import { isIncluded } from "../direction.ts"
 import type { MapFacts } from "./facts.ts"
 import { isNamedKey } from "./units.ts"
 
@@ -17,7 +18,7 @@ export function backgroundOf(facts: MapFacts, isDetailed: boolean): (object: Gra
   )
   return (object) => {
     const { key } = object
-    if (isNamedKey(facts, key) || display.include.includes(key)) return false
+    if (isNamedKey(facts, key) || isIncluded(display, key)) return false
     return key === dnsService || (isAboutCalls && (isDelivery(object) || proxies.has(key) || controllers.includes(key)))
   }
 }

@@ -103,6 +103,8 @@ function SystemMap({ model, onLayout }: Props): ReactNode {
   }
   // In a lesson, open cards say their faults themselves, and need the room.
   const hasBar = !model.isDetailed || (!isLesson && units.length > 1) || facts.chosenCall !== undefined
+  // On a phone, a lesson's map needs the room more than the hint does.
+  const hasOnlyHint = isLesson && facts.system.faults.length === 0 && facts.chosenCall === undefined && !refusal
   const isAsDefault = facts.toggled.size === 0 && !facts.openPod && !isAboutInside(facts)
   const canClose = model.isDetailed && units.length > 1 && isAsDefault
   return (
@@ -118,12 +120,14 @@ function SystemMap({ model, onLayout }: Props): ReactNode {
         </Canvas>
       </div>
       {hasBar && (
-        <MapBar
-          model={model}
-          onAdd={canEdit ? add : undefined}
-          refusal={refusal}
-          onDismiss={() => setRefusal(undefined)}
-        />
+        <div className={hasOnlyHint ? "contents @max-[420px]/diagram:hidden" : "contents"}>
+          <MapBar
+            model={model}
+            onAdd={canEdit ? add : undefined}
+            refusal={refusal}
+            onDismiss={() => setRefusal(undefined)}
+          />
+        </div>
       )}
     </div>
   )

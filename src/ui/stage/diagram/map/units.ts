@@ -3,7 +3,7 @@ import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { cardOfStop } from "../../../../worker/protocol/map.ts"
 import { partOf } from "../cards/parts.ts"
-import { isPartDrawn, isSubject } from "../direction.ts"
+import { isIncluded, isPartDrawn, isSubject } from "../direction.ts"
 import { isNamed } from "../named.ts"
 import type { MapFacts } from "./facts.ts"
 
@@ -22,7 +22,7 @@ const openMax = { usually: 2, asSubject: 6 }
 /** Whether the display has an object's part, or includes the object by its key. */
 export function isShown({ display }: MapFacts, object: GraphObject): boolean {
   const part = partOf(object)
-  return display.include.some((prefix) => object.key.startsWith(prefix)) || part === undefined || isPartDrawn(display, part)
+  return isIncluded(display, object.key) || part === undefined || isPartDrawn(display, part)
 }
 
 /** By namespace and name, so that the order in which they were created does not shape the map. */

@@ -130,11 +130,11 @@ function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
   // The labels come last, so that no line crosses them.
   const diameter = labelPixels * ratio
   const y = bbox.top - diameter / 2 - ratio
+  const labelled = marks.flatMap(({ label, ...mark }) => (label === undefined ? [] : { ...mark, label }))
   let limit = Infinity
-  for (const { at, label, colour } of marks.toReversed()) {
-    if (label === undefined) continue
-    // A label that would cover the next one moves to its left.
-    const x = Math.min(xOf(at), limit)
+  for (const [index, { at, label, colour }] of [...labelled.entries()].toReversed()) {
+    // A label that would cover the next one moves to its left, as far as the earlier ones leave room.
+    const x = Math.max(bbox.left + index * diameter, Math.min(xOf(at), limit))
     limit = x - diameter
     ctx.fillStyle = themeColour(colour)
     ctx.beginPath()

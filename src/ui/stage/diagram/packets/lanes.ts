@@ -9,11 +9,13 @@ import { routeOf } from "../layout/wiring.ts"
 /** The way of messages from one card to another. */
 export type Lane = readonly Point[]
 
+type Traits = Partial<Pick<Hop, "lost" | "followed">>
+
 type Scene = Pick<Layout, "rects" | "wires" | "routing">
 
 /** How far a lane between two components of one row hangs below them. */
 const sag = 13
-/** With more machines than this, nobody could follow their lanes, so they share one from the line below them. */
+/** With more machines than this, nobody could follow their lanes, so their routine messages share one from the line below them. */
 const machinesMax = 12
 
 /** The lanes between the cards of a layout, each found once. Both directions have the same. */
@@ -28,11 +30,15 @@ export class Lanes {
   }
 
   /** Undefined if an end is not drawn, or lies inside the other. */
-  between(sender: string, receiver: string): Lane | undefined {
-    const [from, to] = [this.#cardOf(sender), this.#cardOf(receiver)]
+  between(sender: string, receiver: string, { lost, followed }: Traits = {}): Lane | undefined {
+    const [from = "", to = ""] = [sender, receiver].map((end) => this.#cardOf(end, !lost && !followed))
+    return this.#betweenCards(from, to)
+  }
+
+  #betweenCards(from: string, to: string): Lane | undefined {
     const key = `${from} ${to}`
     if (!this.#known.has(key))
-      this.#known.set(key, from > to ? this.between(to, from)?.toReversed() : this.#find(from, to))
+      this.#known.set(key, from > to ? this.#betweenCards(to, from)?.toReversed() : this.#find(from, to))
     return this.#known.get(key)
   }
 
@@ -50,9 +56,9 @@ export class Lanes {
   }
 
   /** A process that has no card is drawn at its machine. */
-  #cardOf(end: string): string {
+  #cardOf(end: string, isRoutine: boolean): string {
     const [machine = end] = end.split("/")
-    if (this.#joined.has(machine)) return floorId
+    if (isRoutine && this.#joined.has(machine)) return floorId
     return this.#scene.rects.has(end) ? end : machine
   }
 }
@@ -93,4 +99,4 @@ export function progressOf(
 }
 
 export const laneOf = (lanes: Lanes, hop: Hop): Lane | undefined =>
-  lanes.between(endOf(hop.from, hop.fromProcess), endOf(hop.to, hop.toProcess))
+  lanes.between(endOf(hop.from, hop.fromProcess), endOf(hop.to, hop.toProcess), hop)

@@ -17,7 +17,7 @@ import { useDisplay, type Display } from "../direction.ts"
 import type { Layout } from "../layout/layout.ts"
 import { OtherBranchContext } from "../scene.ts"
 import { LabelPainter } from "./labels.ts"
-import { areaOf, Lanes } from "./lanes.ts"
+import { areaOf, Lanes, type Lane } from "./lanes.ts"
 import { isDrawn, labelText } from "./message-text.ts"
 import { drawPackets, drawTraces, packetAt } from "./packets.ts"
 import { readPalette, type Palette } from "./palette.ts"
@@ -74,10 +74,10 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, lanes, messages
   let palette: Palette | undefined
   let frame = 0
   let fadeTimer: ReturnType<typeof setTimeout> | undefined
+  const laneOfTrace = (trace: Trace): Lane => lanes.between(trace.from, trace.to, trace) ?? []
   const traces = (): readonly Trace[] =>
     (isResting() ? [] : [...traffic.traces.values()]).filter(
-      ({ from, to, followed }) =>
-        (messages === "all" || (messages === "action" && followed)) && lanes.between(from, to),
+      (trace) => (messages === "all" || (messages === "action" && trace.followed)) && laneOfTrace(trace).length > 0,
     )
   const hops = (): readonly Hop[] => {
     const { playing, skipping, speed, following } = world.getState()
@@ -100,7 +100,7 @@ function animate(canvas: HTMLCanvasElement, { t, flow, geometry, lanes, messages
     if (canvas.hidden || !context) return
     palette ??= readPalette(canvas)
     const flying = hops()
-    const area = flying.length > 0 ? undefined : areaOf(traces().map(({ from, to }) => lanes.between(from, to) ?? []))
+    const area = flying.length > 0 ? undefined : areaOf(traces().map(laneOfTrace))
     const visible = resetCanvasOver(context, flow.getState(), area)
     drawTraces(context, traces(), wallMillis, lanes, palette)
     const { playing } = world.getState()

@@ -69,7 +69,7 @@ export function drawTraces(
   palette: Palette,
 ): void {
   for (const { from, to, litAt, count, lost, followed } of traces) {
-    const lane = lanes.between(from, to)
+    const lane = lanes.between(from, to, { lost, followed })
     if (!lane) continue
     const alpha = Math.max(0, 1 - (wallMillis - litAt) / traceMillis)
     strokeLane(

@@ -10,8 +10,8 @@ export const containerId = (name: string): string => `container:${name}`
 export const mountId = (container: string, index: number): string => `mount:${container}:${index}`
 export const volumeId = (id: string): string => `volume:${id}`
 
-/** The Services before a Pod. */
-interface Front {
+interface ServiceFacts {
+  /** The names of those that select the Pod. */
   readonly services: readonly string[]
   readonly serviceFault: string
 }
@@ -20,7 +20,7 @@ interface Front {
 export function networkCard(
   sheet: Sheet,
   { object }: PodDetail,
-  { services, serviceFault }: Front,
+  { services, serviceFault }: ServiceFacts,
   isStrip: boolean,
 ): Card {
   const { t, density } = sheet
