@@ -346,6 +346,7 @@ export const views = {
     heartbeat: "heartbeat",
     requests: "requests",
     noNode: "No node",
+    morePods: "{{count}} not drawn",
     removed: "machine gone",
     nodeDeleted: "Node deleted",
     eviction: "Eviction at {{time}}",

@@ -7,6 +7,7 @@ import { siteUrl } from "../../platform/site-url.ts"
 import { loadBootSnapshot } from "../../cluster/opening/boot-snapshots.ts"
 import { navigate, useScreen } from "../../navigation/navigate.ts"
 import { experimentOn } from "../../navigation/screen.ts"
+import { useScrollingNeed } from "../../stage/diagram/use-scrolling-need.ts"
 import { ExperimentFigure } from "../../stage/experiment/experiment-figure.tsx"
 import type { ExperimentServices } from "../../stage/experiment/experiment-store.ts"
 import { controllerOf, solvingValues } from "../../stage/experiment/staged-controller.ts"
@@ -59,23 +60,6 @@ export function ExperimentBar({ staged }: Props): ReactNode {
   )
 }
 
-/** Asks the other panes for room whenever the figure would scroll. Returns a function that stops. */
-function trackNeed(pane: HTMLElement): () => void {
-  let width = pane.offsetWidth
-  const observer = new ResizeObserver(() => {
-    const [area, shortfall] = [pane.closest("[data-diagram-area]"), pane.scrollHeight - pane.clientHeight]
-    if (area && shortfall > 0) reportFigureNeed(area.clientHeight + shortfall)
-    // A wider figure may be less high. If it is not, it asks again.
-    else if (pane.offsetWidth > width) reportFigureNeed(0)
-    width = pane.offsetWidth
-  })
-  for (const each of [pane, ...pane.children]) observer.observe(each)
-  return () => {
-    observer.disconnect()
-    reportFigureNeed(0)
-  }
-}
-
 export function ExperimentStage({ staged }: Props): ReactNode {
   const controller = controllerOf(staged, services)
   useEffect(() => controller.start(), [controller])
@@ -92,7 +76,7 @@ export function ExperimentStage({ staged }: Props): ReactNode {
   }, [solving, staged, controller])
   const pane = useRef<HTMLDivElement>(null)
   const title = useStore(controller.store, ({ experiment }) => experiment?.title)
-  useEffect(() => (pane.current && title !== undefined ? trackNeed(pane.current) : undefined), [title])
+  useScrollingNeed(pane, reportFigureNeed, title)
   return (
     <div ref={pane} className="relative h-full overflow-y-auto">
       <ExperimentFigure

@@ -18,7 +18,10 @@ function failsBehindService({ role, look, problem, pod, workload }: GraphObject,
   return fails && objects.some((each) => each.role === "service" && each.workload === workload)
 }
 
-/** The display, with the routes, the Services or the Pods behind those if one of them has a fault of its own. */
+const isWithoutPods = ({ role, problem, slots }: GraphObject): boolean =>
+  role === "workload" && problem !== undefined && slots?.length === 0
+
+/** The display, with the routes, Services, workloads or Pods if one of them has a fault that no other card shows. */
 export function withFaultyParts(display: Display, graph: ObjectGraph): Display {
   const has = (...parts: readonly DiagramPart[]): boolean => parts.some((part) => display.parts.includes(part))
   const showsPods = has("nodes", "pods", "namespaces")
@@ -29,6 +32,7 @@ export function withFaultyParts(display: Display, graph: ObjectGraph): Display {
     faulty.has("routes") && "routes",
     // A route's fault is often the Service that it names.
     faulty.size > 0 && "services",
+    graph.objects.some(isWithoutPods) && "workloads",
     !showsPods && !has("workloads") && graph.objects.some((each) => failsBehindService(each, graph)) && "pods",
   )
   return revealed.every((part) => has(part)) ? display : { ...display, revealed }

@@ -4,7 +4,7 @@ import { freePlace } from "../layout/free-place.ts"
 import { textWidth } from "../layout/text-width.ts"
 import { typeset } from "../layout/typeset.ts"
 import { phrase, row, text } from "../layout/content.ts"
-import { contains, type Rect } from "../../../widgets/rect.ts"
+import { contains, sidesOf, type Rect } from "../../../widgets/rect.ts"
 import { routesOf } from "../../../widgets/wires/router.ts"
 import type { Segment } from "../../../widgets/wires/terrain.ts"
 import type { Shape } from "../../../widgets/wires/shape.ts"
@@ -34,7 +34,7 @@ const action = { height: 28, padding: 26 }
 /** A button that is further from its card would not seem to belong to it. The lesson's text has the same button. */
 const actionDistanceMax = 90
 
-/** How far from its card a note goes in order to cross no wire or border. */
+/** How far from its card a note goes in order to cross no border. */
 const detourMax = 32
 
 const distance = (a: Rect, b: Rect): number =>
@@ -66,7 +66,14 @@ function nearestPlace(note: Note, taken: readonly Rect[], bounds: Rect): Placeme
     .toSorted((a, b) => rank(a) - rank(b))[0]
 }
 
-function leaderOf({ rect, target }: Placement, covered: readonly Rect[], lines: readonly Rect[], bounds: Rect): Shape {
+interface Surroundings {
+  readonly covered: readonly Rect[]
+  readonly lines: readonly Rect[]
+  readonly frames: readonly Rect[]
+  readonly bounds: Rect
+}
+
+function leaderOf({ rect, target }: Placement, { covered, lines, frames, bounds }: Surroundings): Shape {
   // The router's coordinates start at 0, and a note may stand above or beside the view.
   const inBounds = (each: Rect): Rect => ({
     ...each,
@@ -82,25 +89,31 @@ function leaderOf({ rect, target }: Placement, covered: readonly Rect[], lines: 
       { x: x + width, y: y + height },
     ])
   const connection = { from: "note", to: "target", start: inBounds(rect), end: inBounds(target) }
-  const [route] = routesOf([connection], { width: bounds.width, height: bounds.height, obstacles, frames: [] }, [
-    { from: "", to: "", segments },
-  ])
+  const [route] = routesOf(
+    [connection],
+    { width: bounds.width, height: bounds.height, obstacles, frames: frames.map(inBounds) },
+    [{ from: "", to: "", segments }],
+  )
   return { points: route?.points.map(({ x, y }) => ({ x: x + bounds.x, y: y + bounds.y })) ?? [] }
 }
 
 /** Puts each note as near to its target as it can be within `bounds`. One that finds no place is left out. */
 export function placeNotes(
   notes: readonly Note[],
-  { obstacles, lines }: Geometry,
+  { obstacles, wires, frames }: Geometry,
   bounds: Rect,
 ): readonly PlacedNote[] {
+  const lines = [...frames.flatMap(sidesOf), ...wires]
   const placed: Placement[] = []
   for (const note of notes) {
     const taken = [...obstacles, ...placed.map(({ rect }) => rect)]
     const clear = nearestPlace(note, [...taken, ...lines], bounds)
-    const best = clear && distance(clear.rect, note.target) <= detourMax ? clear : nearestPlace(note, taken, bounds)
+    const best =
+      clear && distance(clear.rect, note.target) <= detourMax
+        ? clear
+        : (nearestPlace(note, [...taken, ...wires], bounds) ?? nearestPlace(note, taken, bounds))
     if (best && (note.type === "callout" || distance(best.rect, note.target) <= actionDistanceMax)) placed.push(best)
   }
   const covered = [...obstacles, ...placed.map(({ rect }) => rect)]
-  return placed.map((note) => ({ ...note, leader: leaderOf(note, covered, lines, bounds) }))
+  return placed.map((note) => ({ ...note, leader: leaderOf(note, { covered, lines, frames, bounds }) }))
 }

@@ -40,9 +40,13 @@ export function placeLaptop(sheet: Sheet, { graph }: ClusterFacts, area: Area): 
   }
   const containers = graph.dockerContainers ?? []
   const omitted = containers.length - containersShownMax
+  // The newest are drawn, and before them those that have failed.
+  const shown = containers
+    .toSorted((a, b) => Number(a.look === "failed") - Number(b.look === "failed"))
+    .slice(-containersShownMax)
   const note = (words: string): Card => ({ id: "docker-note", frame: "tray", rows: [detailRow(sheet, words)] })
   const cards = present(
-    ...containers.slice(-containersShownMax).map((container) => containerCard(sheet, container)),
+    ...containers.filter((each) => shown.includes(each)).map((container) => containerCard(sheet, container)),
     omitted > 0 && note(t("views>more", { count: omitted })),
     containers.length === 0 && !graph.images && note(t("views>docker>empty")),
   )

@@ -135,7 +135,7 @@ describe("the Cluster view", () => {
     const inTray = sheet.boxes.filter(({ parent, object }) => parent === "group:tray" && object)
     expect(inTray.map(({ object }) => object?.name)).toEqual(["web-5", "web-4", "web-3", "web-2"])
     expect([text("tray-title"), text("tray-problem"), wires]).toEqual([
-      "No node | and 1 | more",
+      "No node | 1 not | drawn",
       "<warning> No room",
       [],
     ])

@@ -216,7 +216,12 @@ function placeTray(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   const count = Math.max(1, Math.min(needsWidth ? pods.length : Infinity, Math.floor(inner.width / podWidth)))
   const width = Math.min(520, Math.floor((inner.width + gap) / count - gap))
   const shownMax = pods.some(({ object }) => object.seen) ? unplacedMax : Math.min(unscheduledMax, 2 * count)
-  const shown = pods.filter(({ object }, i) => i < shownMax || facts.named.includes(object.key))
+  // Each workload has one Pod here before any has two.
+  const firsts = pods.filter((pod) => pod === pods.find(({ object }) => object.workload === pod.object.workload))
+  const foldedMax =
+    sheet.fold >= fold.controllers && shownMax !== unplacedMax ? Math.max(count, firsts.length) : Infinity
+  const ranked = [...new Set([...firsts, ...pods])].slice(0, Math.min(shownMax, foldedMax))
+  const shown = pods.filter((pod) => ranked.includes(pod) || facts.named.includes(pod.object.key))
   const items = shown.map((pod) => ({
     card: podCard(sheet, pod, width, { showsProblem: sharedProblem === "" }),
     width,
@@ -237,7 +242,7 @@ function placeTray(sheet: Sheet, facts: ClusterFacts, area: Area): number {
   // A Pod that was listed without its node may well have one.
   const isUnknown = pods.some(({ object }) => object.seen)
   const title = label(sheet, "tray-title", t(isUnknown ? "knowledge>nodeNotShown" : "views>cluster>noNode"))
-  const more = pods.length > shown.length ? t("views>more", { count: pods.length - shown.length }) : ""
+  const more = pods.length > shown.length ? t("views>cluster>morePods", { count: pods.length - shown.length }) : ""
   const caption = { ...title, rows: [...title.rows, row(phrase(text(more, "label", sheet.density.small)))] }
   const captionArea = { x: area.x + 6, y: area.y, width: trayLabelWidth - 8, height: podsHeight + 2 * padding }
   const { height } = sheet.place(caption, captionArea, trayId)

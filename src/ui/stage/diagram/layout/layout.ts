@@ -159,8 +159,8 @@ function placeBoxes(subject: Subject, previous: Placement | undefined, viewport:
   const unchanged = attempt(previous, previous.memory, 0)
   if (unchanged.fits) return unchanged
   if (previous.fits) return fresh(current) ?? overflowing()
-  const isAsBefore = load === previous.load && unchanged.height === previous.height
-  if (!hasMoreSpace && (isAsBefore || subject.fillsPane)) return unchanged
+  const isAsBefore = load === previous.load && (unchanged.height === previous.height || subject.fillsPane)
+  if (!hasMoreSpace && isAsBefore) return unchanged
   // The places that were kept free may be all that makes the view too high.
   const compact = overflowing()
   if (compact.fits || hasMoreSpace) return fresh() ?? compact

@@ -193,6 +193,23 @@ describe("a picture that does not fit", () => {
     expect(lower!.layout.boxes.filter(isFault).map(boxText)).toEqual([expect.stringContaining("node-3")])
   })
 
+  test("draws a waiting Pod of each workload before a second one of any", async () => {
+    const tiers = ["web", "api"].map((name) => ({ name, pods: [0, 1, 2, 0, 1, 2], fault: "pending" as const }))
+    const scene = sceneOf({ ...shape, tiers })
+    const graph = scene.diagram.graph!
+    const objects = graph.objects.map((each) => (each.pod ? { ...each, pod: { ...each.pod, node: "" } } : each))
+    const [result] = await checkPicture({
+      ...scene,
+      diagram: { graph: { ...graph, objects } },
+      view: "cluster",
+      display: displayOf({ show: ["nodes"] }),
+      named: [],
+      panes: { phone: panes.phone },
+    })
+    const drawn = idsOf(result!).flatMap((id) => /^pods\/(\w+)/.exec(id)?.[1] ?? [])
+    expect(new Set(drawn)).toEqual(new Set(["web", "api"]))
+  })
+
   test("keeps the nodes of an empty cluster", async () => {
     const result = await check({ ...shape, tiers: [] }, {}, { width: 700, height: 90 })
     expect(idsOf(result)).toEqual(expect.arrayContaining(["node-1", "node-2", "node-3"]))

@@ -2,6 +2,7 @@ import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import type { Appearance } from "../cards/appearance.ts"
 import { detailRow, driftRows, objectFrame, problemRow, statusOf, titleOf } from "../cards/object-card.ts"
 import { atEnd, row, type Card } from "../layout/content.ts"
+import { fold } from "../layout/density.ts"
 import type { Sheet } from "../layout/sheet.ts"
 import { factText } from "../scene.ts"
 
@@ -20,7 +21,7 @@ export function deliveryCard(sheet: Sheet, appearance: Appearance): Card {
     ...(key !== workload && { selects: workload }),
     rows: [
       row(title, state, health && statusOf(sheet, health.look, health.status)),
-      detailRow(sheet, factText(t, object.detail)),
+      sheet.fold < fold.extras ? detailRow(sheet, factText(t, object.detail)) : [],
       ...driftRows(sheet, object),
       problemRow(sheet, factText(t, object.problem)),
     ],

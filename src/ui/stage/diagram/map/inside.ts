@@ -1,4 +1,5 @@
 // What an open card has inside, and which of it is joined by lines.
+import { groupBy } from "../../../../core/base/group.ts"
 import type { GraphEdge, GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { isSubject } from "../direction.ts"
 import type { DrawnLink, Graph } from "../layered/graph.ts"
@@ -30,7 +31,10 @@ function sampleOf(pods: readonly GraphObject[], size: number): readonly GraphObj
     ...pods.filter(({ problem }) => !problem),
     ...broken.slice(problemsFirst),
   ]
-  const kept = new Set(ranked.slice(0, size))
+  // Each kind of problem keeps one Pod, however few are drawn.
+  const firsts = [...groupBy(broken, ({ problem }) => (typeof problem === "object" ? problem.say : "")).values()]
+  const distinct = firsts.flatMap(([first]) => first ?? [])
+  const kept = new Set([...new Set([...distinct, ...ranked])].slice(0, Math.max(size, distinct.length)))
   return pods.filter((pod) => kept.has(pod))
 }
 

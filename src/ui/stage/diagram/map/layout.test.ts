@@ -120,6 +120,17 @@ test.each([
   expect(boxes.filter(({ id }) => id.startsWith("pods/"))).toHaveLength(drawn)
 })
 
+test("a map of open cards that did not fit folds anew when they change", () => {
+  const pane = { width: 660, height: 215 }
+  const shapeWith = (replicas: number): SystemShape => ({
+    workloads: ["web", "api"].map((name) => ({ name, namespace: "default", replicas })),
+    calls: [{ from: 0, to: 1, kind: "needed" }],
+  })
+  const cut = { ...layoutOf(mapFactsOf(shapeWith(1)), pane), fits: false }
+  const facts = mapFactsOf(shapeWith(12))
+  expect(layoutOf(facts, pane, cut).height).toBe(layoutOf(facts, pane).height)
+})
+
 const systems = sharedFolder("manifests/systems")
 /** 930×440, less the map's bar. */
 const laptop = { width: 930, height: 407 }

@@ -1,4 +1,5 @@
 // The map: what depends on what, and where it breaks.
+import type { GraphObject } from "../../../../worker/protocol/diagram.ts"
 import { detailRow } from "../cards/object-card.ts"
 import { arranged, bestOf, fits, type Effort } from "../layered/arrangements.ts"
 import { fittedBlock, stacked, type Block } from "../layout/block.ts"
@@ -24,13 +25,16 @@ const scales: readonly Scale[] = [
   ...[fold.extras, fold.pods, fold.controllers].map((each) => ({ level: level.packed, zoom: 1, fold: each })),
 ]
 
+/** A fault, or a state in words, takes lines of its own. */
+const loadOf = ({ look, problem }: GraphObject): number => 1 + Number(look !== "ready") + Number(problem !== undefined)
+
 export function mapSubject(model: MapModel): Subject {
   const { facts, graph, insides, nodeOf } = model
   const [cause] = facts.system.faults
   const opened = [...facts.toggled].findLast(([, isOpen]) => isOpen)?.[0]
   return {
     // The user has opened a card for its details.
-    scales: opened || facts.openPod ? scales.filter((scale) => !scale.fold) : scales,
+    scales: opened || facts.openPod || insides.size === 0 ? scales.filter((scale) => !scale.fold) : scales,
     fillsPane: true,
     summary: cause && sentences(faultSentence(cause, cause.reachesVisitors), otherFaultsText(facts.system.faults)),
     isPlacedInOrder: true,
@@ -39,7 +43,7 @@ export function mapSubject(model: MapModel): Subject {
     load:
       graph.nodes.length +
       graph.links.length +
-      [...insides.values()].reduce((sum, { objects }) => sum + objects.length, 0),
+      [...insides.values()].flatMap(({ objects }) => objects).reduce((sum, object) => sum + loadOf(object), 0),
     keptInView: present(facts.openPod?.object.key, opened, cause && (nodeOf.get(cause.key) ?? cause.key)),
     draw: (sheet) => drawMap(sheet, model),
   }

@@ -24,6 +24,8 @@ export interface Drawn {
 const fontPixels = 12
 /** The diameter of a mark's label, which stands above the lines. */
 const labelPixels = 16
+/** The height of the line from a label to its mark, which slants if the label has had to move. */
+const leaderPixels = 6
 const timeSteps = [60, 120, 300, 600, 900, 1_800, 3_600, 7_200].map(seconds)
 const byteSteps = Array.from({ length: 42 }, (_, power) => 2 ** power)
 const identityColours = 8
@@ -53,7 +55,7 @@ export function plotOptions(graph: Graph, drawn: () => Drawn, onCursor: (plot: u
     points: { show: false, size: 4, filter: isolatedPoints },
   }))
   return {
-    padding: [labelPixels + 2, 20, 0, 0],
+    padding: [labelPixels + leaderPixels + 1, 20, 0, 0],
     legend: { show: false },
     cursor: {
       bind: { mousemove: inPlotPixels },
@@ -129,14 +131,19 @@ function drawMarks(plot: uPlot, { axis, marks, rewoundTo }: Drawn): void {
   }
   // The labels come last, so that no line crosses them.
   const diameter = labelPixels * ratio
-  const y = bbox.top - diameter / 2 - ratio
+  const y = bbox.top - diameter / 2 - leaderPixels * ratio
   const labelled = marks.flatMap(({ label, ...mark }) => (label === undefined ? [] : { ...mark, label }))
   let limit = Infinity
   for (const [index, { at, label, colour }] of [...labelled.entries()].toReversed()) {
     // A label that would cover the next one moves to its left, as far as the earlier ones leave room.
     const x = Math.max(bbox.left + index * diameter, Math.min(xOf(at), limit))
     limit = x - diameter
-    ctx.fillStyle = themeColour(colour)
+    Object.assign(ctx, { fillStyle: themeColour(colour), strokeStyle: themeColour(colour), lineWidth: ratio })
+    ctx.setLineDash([])
+    ctx.beginPath()
+    ctx.moveTo(x, y + diameter / 2)
+    ctx.lineTo(xOf(at), bbox.top)
+    ctx.stroke()
     ctx.beginPath()
     ctx.arc(x, y, diameter / 2, 0, 2 * Math.PI)
     ctx.fill()

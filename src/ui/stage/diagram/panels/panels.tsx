@@ -1,7 +1,9 @@
-import { useMemo, useState, type ReactNode } from "react"
+import { useMemo, useRef, useState, type ReactNode } from "react"
 import type { Panel, PanelContent } from "../../../../teaching/lessons/panels/contract.ts"
+import { reportPictureNeed } from "../../../view-state/pane-needs.ts"
 import { lazyComponent } from "../../../widgets/lazy.tsx"
 import { useText } from "../../../widgets/text.ts"
+import { useScrollingNeed } from "../use-scrolling-need.ts"
 import { Rows } from "./rows.tsx"
 import { useStopsSeen } from "./use-stops-seen.ts"
 import { usePanelContents } from "./use-contents.ts"
@@ -32,10 +34,13 @@ export function Panels({ panels, request, isAlone }: Props): ReactNode {
   const contents = usePanelContents(all)
   const isDue = useStopsSeen(contents)
   const shown = all.filter((panel) => isShown(panel, contents.get(panel)) && isDue(panel))
+  const scroller = useRef<HTMLElement>(null)
+  useScrollingNeed(scroller, reportPictureNeed, shown.map(({ title }) => `[${title}]`).join())
   if (shown.length === 0) return null
   const hasPath = shown.some((panel) => ["path", "tracks"].includes(contents.get(panel)?.type ?? ""))
   return (
     <section
+      ref={scroller}
       className="stage-panels"
       // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a scrolling region must take the focus
       tabIndex={0}

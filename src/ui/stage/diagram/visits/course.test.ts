@@ -34,7 +34,7 @@ test.each([
   ["a Pod to which no wire leads any more", [service, other], other, { x: 260, y: 110 }],
   ["the node of a port that is not drawn", ["balancer:web", "port:node-1:30080"], "node-1", { x: 60, y: 100 }],
   ["a point beside the Service, if the Pod is hidden", [service, "pods/hidden/db"], service, { x: 214, y: 60 }],
-  ["its source, if nothing has the address", [], "users", { x: 150, y: 28 }],
+  ["its source, if nothing has the address", [], "users", { x: 150, y: 34 }],
 ])("a request ends at %s", (_, stops, end, point) => {
   expect([course(...stops)?.end, course(...stops)?.points.at(-1)]).toEqual([end, point])
 })

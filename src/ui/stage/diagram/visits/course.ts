@@ -19,8 +19,8 @@ export interface Course {
 
 type Scene = Pick<Layout, "rects" | "folded" | "wires" | "routing">
 
-/** How far a request goes on after the last drawn stop: if it ends at a hidden one, or nothing has its address. */
-const overshoots = { hidden: 14, unsent: 8 }
+/** How far a request goes on after the last drawn stop, if it ends at a hidden one or nothing has its address. */
+const overshoot = 14
 /** Of the mark at the end of a lost request's course. */
 export const crossRadius = 7
 
@@ -52,7 +52,7 @@ function wayBetween(scene: Scene, from: string, to: string): readonly Point[] {
  * A short line out of a card, on a side that has room. Where wires leave the card, a side is preferred, so that the end
  * is not taken for one of the Pods that they lead to.
  */
-function overshootOf({ routing: { terrain } }: Scene, card: Rect, length: number, hasWires: boolean): readonly Point[] {
+function overshootOf({ routing: { terrain } }: Scene, card: Rect, hasWires: boolean): readonly Point[] {
   const [middle, right, bottom] = [centre(card), card.x + card.width, card.y + card.height]
   const beside = [
     { start: { x: right, y: middle.y }, dx: 1, dy: 0 },
@@ -61,7 +61,7 @@ function overshootOf({ routing: { terrain } }: Scene, card: Rect, length: number
   const below = { start: { x: hasWires ? right - 16 : middle.x, y: bottom }, dx: 0, dy: 1 }
   const endOf = ({ start, dx, dy }: typeof below, by: number): Point => ({ x: start.x + dx * by, y: start.y + dy * by })
   const free = (hasWires ? [...beside, below] : [below, ...beside]).find((side) => {
-    const end = endOf(side, length + crossRadius)
+    const end = endOf(side, overshoot + crossRadius)
     const isInside = end.x > 0 && end.x < terrain.width
     return (
       isInside &&
@@ -71,7 +71,7 @@ function overshootOf({ routing: { terrain } }: Scene, card: Rect, length: number
       )
     )
   })
-  return [(free ?? below).start, endOf(free ?? below, free ? length : 1)]
+  return [(free ?? below).start, endOf(free ?? below, free ? overshoot : 1)]
 }
 
 /** Inside a wide card, such as a band across the nodes, the dot turns to run along its lower edge, below the text. */
@@ -109,8 +109,7 @@ export function courseOf(scene: Scene, itinerary: Itinerary, isServed: boolean):
   else if (stopsShort) {
     const card = rects.get(end) ?? start
     const hasWires = stops.length > 0 && scene.wires.some(({ from }) => from === end)
-    const length = stops.length === 0 ? overshoots.unsent : overshoots.hidden
-    legs.push({ from: end, points: overshootOf(scene, card, length, hasWires) })
+    legs.push({ from: end, points: overshootOf(scene, card, hasWires) })
   }
   const points = legs.flatMap((leg, i) => [
     ...through(rects.get(leg.from), legs[i - 1]?.points.at(-1), leg.points[0]),
