@@ -134,11 +134,7 @@ describe("the Cluster view", () => {
     const { sheet, text, wires } = draw(factsOf(graphOf([service, ...pending], { edges: selects })))
     const inTray = sheet.boxes.filter(({ parent, object }) => parent === "group:tray" && object)
     expect(inTray.map(({ object }) => object?.name)).toEqual(["web-5", "web-4", "web-3", "web-2"])
-    expect([text("tray-title"), text("tray-problem"), wires]).toEqual([
-      "No node | 1 not | drawn",
-      "<warning> No room",
-      [],
-    ])
+    expect([text("tray-title"), text("tray-problem"), wires]).toEqual(["No node | (1 more)", "<warning> No room", []])
     expect([text("empty:node-1"), inTray.map(boxText).join().includes("No room")]).toEqual([
       "No application Pods",
       false,

@@ -45,6 +45,9 @@ export const controlPlaneSubject = (facts: ControlPlaneFacts): Subject => ({
   draw: (sheet) => drawControlPlane(sheet, facts),
 })
 
+/** A lesson that picks the kubelets is about who reaches the API servers. Its controllers fold before its load balancer. */
+const isAboutClients = (sheet: Sheet): boolean => sheet.isPicked("agents") && sheet.shows("external")
+
 function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   const { density, pane } = sheet
   const { hosts, etcd, members } = facts
@@ -58,7 +61,10 @@ function drawControlPlane(sheet: Sheet, facts: ControlPlaneFacts): Drawing {
   const cell = Math.floor(Math.min(machineWidth.max, Math.max(machineWidth.min, fitting)))
   const area = { x: margin, width: count * (cell + machineGap) - machineGap }
   let y = margin
-  const hasExternals = sheet.fold < fold.pods || hosts.some((host) => host.role === "load-balancer" && hasFailed(host))
+  const hasExternals =
+    sheet.fold < fold.pods ||
+    isAboutClients(sheet) ||
+    hosts.some((host) => host.role === "load-balancer" && hasFailed(host))
   if (sheet.shows("external") && hasExternals)
     y += placeExternals(sheet, facts, { ...area, y }) + (density.level < level.tight ? 24 : 16)
   for (const [index, machines] of rows.entries()) {
@@ -157,7 +163,8 @@ function placeMachine(sheet: Sheet, facts: ControlPlaneFacts, host: HostView, ar
     area.y + padding + sheet.place(heading, { ...headingArea, y: area.y + padding, height: 18 }, host.name).height + 4
   let bottom = top - density.cardGap
   // Without a quorum, the controllers only wait for etcd.
-  const isFolded = sheet.fold >= fold.extras && facts.etcd.state === "noQuorum"
+  const isFolded =
+    (sheet.fold >= fold.extras && facts.etcd.state === "noQuorum") || (sheet.fold >= fold.pods && isAboutClients(sheet))
   for (const process of named(...controllers).filter(({ condition }) => !isFolded || condition !== "running"))
     bottom += density.cardGap + place(process, inner.x, bottom + density.cardGap)
   for (const process of named("kube-apiserver"))

@@ -20,21 +20,24 @@ function labelOf({ t }: Sheet, { use, volume }: MachineFile, { type }: MachinePr
 /** Each arrow points the way that data goes. */
 export function fileLinks(sheet: Sheet, { name, parts }: MachineDetail, isWide: boolean): readonly Link[] {
   return parts.flatMap(({ processes, files }) => {
-    const last = processes.at(-1)
     const isRunning = processes.some(({ condition }) => condition === "running")
-    return files.flatMap((file): Link | [] => {
-      if (!last || file.use === "unused") return []
-      const [ofFile, ofProcess] = [fileId(name, file), processId(name, last)]
-      const state = stateOf(file, isRunning)
-      return {
-        ...(file.use === "written" ? { from: ofProcess, to: ofFile } : { from: ofFile, to: ofProcess }),
-        state,
-        heading: isWide ? undefined : "across",
-        colour: working,
-        isBlocked: state === "broken",
-        label: isWide && state === "active" ? labelOf(sheet, file, last) : undefined,
-      }
-    })
+    // Below a stack, one arrow points at all of it. Beside it, that would single out a card.
+    const users = isWide ? processes.slice(-1) : processes
+    const used = files.filter(({ use }) => use !== "unused")
+    return used.flatMap((file) =>
+      users.map((process): Link => {
+        const [ofFile, ofProcess] = [fileId(name, file), processId(name, process)]
+        const state = stateOf(file, isRunning)
+        return {
+          ...(file.use === "written" ? { from: ofProcess, to: ofFile } : { from: ofFile, to: ofProcess }),
+          state,
+          heading: isWide ? undefined : "across",
+          colour: working,
+          isBlocked: state === "broken",
+          label: isWide && state === "active" ? labelOf(sheet, file, process) : undefined,
+        }
+      }),
+    )
   })
 }
 

@@ -28,8 +28,9 @@ function sampleOf(pods: readonly GraphObject[], size: number): readonly GraphObj
   const broken = pods.filter(({ problem }) => problem)
   const ranked = [
     ...broken.slice(0, problemsFirst),
-    ...pods.filter(({ problem }) => !problem),
+    ...pods.filter(({ problem, look }) => !problem && look !== "completed"),
     ...broken.slice(problemsFirst),
+    ...pods.filter(({ problem, look }) => !problem && look === "completed"),
   ]
   // Each kind of problem keeps one Pod, however few are drawn.
   const firsts = [...groupBy(broken, ({ problem }) => (typeof problem === "object" ? problem.say : "")).values()]
