@@ -120,7 +120,7 @@ test.each([
   expect(boxes.filter(({ id }) => id.startsWith("pods/"))).toHaveLength(drawn)
 })
 
-test("a map of open cards that did not fit folds anew when they change", () => {
+test("a map of open cards that did not fit folds again when they change", () => {
   const pane = { width: 660, height: 215 }
   const shapeWith = (replicas: number): SystemShape => ({
     workloads: ["web", "api"].map((name) => ({ name, namespace: "default", replicas })),
